@@ -210,3 +210,13 @@ fn a_cluster_keeps_its_title() {
         assert!(ran(&here, line).1.contains("Orders"), "{line}");
     }
 }
+
+#[test]
+fn run_explains_the_ids_of_named_values() {
+    let document = r#"{"version": 1, "protocol": "paxos", "clients": [],
+        "by_hand": [{"propose": "S1", "write": {"value": "x=42"}, "at": 1}]}"#;
+    let here = folder("legend", &[("my.json", document)]);
+    let (code, out, errors) = ran(&here, "run my.json");
+    assert!(code == 0 && out.contains("manuala") && errors.contains("manuala = “x=42”"), "{errors}");
+    assert!(ran(&here, "unlink my.json").1.contains("x=42"));
+}

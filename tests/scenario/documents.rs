@@ -433,7 +433,7 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             hand(json!({ "propose": "S1", "write": { "value": "<A>" }, "at": 1 })),
-            "`by_hand[0].write.value` must be a value of 1 to 24 letters, digits, spaces and “-_.:”, without a \
+            "`by_hand[0].write.value` must be a value of 1 to 24 letters, digits, spaces and “-_.:=”, without a \
              node ID, that a client or a manual request writes, but got \"<A>\".",
         ),
         (

@@ -173,6 +173,7 @@ fn a_run_that_differs_from_its_document_gets_a_warning() {
         (json!({"sites": {"east": ["S1", "S2", "S3"]}}), "leaves out S4 and S5"),
         (json!({"nodes": 3, "names": ["a", "b", "c"], "title": "Amazon S3"}), "`words.keep`"),
         (json!({"clients": [{"values": ["tea"]}]}), "`limit` to 1"),
+        (json!({"clients": [{"values": ["tea", "rice"], "limit": 1}]}), "before it writes “rice”"),
         (json!({"by_hand": [{"propose": "S1", "write": {"value": "tea"}, "at": 1}]}), "default client"),
     ] {
         let warnings = raft(document).expect(expected).warnings();

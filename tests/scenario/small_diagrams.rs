@@ -137,3 +137,22 @@ fn long_names_and_values_stay_whole() {
         "by_hand": [write("S1", "pizza", 10), write("S2", "sushi", 15)]});
     assert_says(&read("paxos", document), |_| (), &["Frontend Alpha", "pizza", "sushi"], &["…"]);
 }
+
+#[test]
+fn the_side_that_wins_a_tie_needs_only_half_of_the_votes() {
+    let mut document = json!({"nodes": 4, "faults": [{"partition": [["S3", "S4"]], "from": 500}]});
+    let (wins, loses) = ("2 of the 2 votes needed", "2 of the 3 votes needed");
+    assert_says(&read("dynamic-voting", document.clone()), |_| (), &[loses], &[wins]);
+    document["settings"] = json!({"tie-breaker": true});
+    assert_says(&read("dynamic-voting", document), |_| (), &[wins, loses], &[]);
+    let pair = read("dynamic-voting", json!({"nodes": 2, "settings": {"tie-breaker": true}}));
+    assert_says(&pair, |sight| sight.view = View::Quorums, &["half of the votes"], &["must stay up"]);
+}
+
+#[test]
+fn an_empty_entry_has_no_quorum_and_a_weight_change_stays_whole() {
+    assert_says(&read("raft", json!({"nodes": 3, "clients": []})), |_| (), &["leader"], &["stored"]);
+    let change =
+        json!({"nodes": 3, "clients": [{"limit": 2}], "changes": [{"at": 700, "weights": [2, 1, 1]}]});
+    assert_says(&read("raft", change), |_| (), &["weights"], &["…"]);
+}

@@ -35,6 +35,9 @@ pub struct Layout {
     /// the nodes that hold the last acknowledged write, and those that may be promoted.
     #[doc(hidden)]
     pub promotes: bool,
+    /// Exactly half of the votes of a primary component are enough if they include one of its first `tie_breakers` voters.
+    #[doc(hidden)]
+    pub tie_breakers: usize,
     /// If the groups keep versions: the rule that ends a read-only transaction. Its facts are two keys, each with its value.
     #[doc(hidden)]
     pub snapshot_rule: Option<&'static str>,

@@ -138,6 +138,11 @@ impl Electorate {
         votes + votes > total || votes + votes == total && wins_tie || self.is_whole(base, present)
     }
 
+    /// The number of a component's first voters that win a tie for their side.
+    pub(super) fn tie_breakers(&self) -> usize {
+        if self.half_is_enough { self.all().len() } else { self.tie_breaker.into() }
+    }
+
     /// Whether every member with a vote is present. Without this case, a component could not start again
     /// after all its members have stopped cleanly.
     fn is_whole(&self, base: &Component, present: NodeSet) -> bool {

@@ -14,7 +14,9 @@ const LABELS: &[Label] = &[
 ];
 
 pub(super) fn layout(config: &Config) -> Layout {
-    Layout::cards(config.electorate.all().len()).labels(LABELS).logs(Logs::Hidden)
+    let mut layout = Layout::cards(config.electorate.all().len()).labels(LABELS).logs(Logs::Hidden);
+    layout.tie_breakers = config.electorate.tie_breakers();
+    layout
 }
 
 pub(super) fn card(node: &DynamicVoting, config: &Config, card: &mut Card) {

@@ -491,6 +491,9 @@ fn run(
     let trace = run.cluster.trace();
     let mut printed = Ok(());
     if let Some(format) = format {
+        if let Some(legend) = scenario.trace_legend(lang) {
+            complain(&format_args!("{name}: {legend}"));
+        }
         let (mut export, mut piece, mut goes_on) = (Export::new(format, lang), String::new(), true);
         while goes_on && printed.is_ok() {
             goes_on = export.write(trace, scenario.spec(), PIECE, &mut piece);

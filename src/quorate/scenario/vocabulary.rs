@@ -113,6 +113,18 @@ impl Scenario {
         named
     }
 
+    /// Explains the IDs in a trace that the author cannot guess: those of named values, and of nodes if a name is an ID.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn trace_legend(&self, lang: Lang) -> Option<String> {
+        let (names, is_ambiguous) = (self.names(lang), self.nodes().any(|node| self.is_id_taken(node)));
+        let nodes =
+            self.nodes().filter(|_| is_ambiguous).map(|node| format!("{node} = “{}”", names.of(node)));
+        let values = self.named_values().into_iter().map(|(value, name)| format!("{value} = “{name}”"));
+        let list = nodes.chain(values).collect::<Vec<_>>().join(lang.marks().list);
+        (!list.is_empty()).then(|| said!(lang, "The trace uses IDs instead of names: {list}.", list))
+    }
+
     /// The roles for which `words.leader` and `words.follower` stand.
     pub(super) fn renamable_roles(&self) -> [Option<&'static RoleWord>; 2] {
         let roles = || self.spec().roles.iter();

@@ -18,11 +18,12 @@ impl Scenario {
         if self.recording.is_some() || self.handout.is_some() {
             return Vec::new();
         }
-        let checks: [fn(&Self) -> Option<Words>; 6] = [
+        let checks: [fn(&Self) -> Option<Words>; 7] = [
             Self::unnamed_nodes,
             Self::nodes_without_site,
             Self::unused_role_word,
             Self::unnamed_values,
+            Self::unused_values,
             Self::default_client_writes,
             Self::unused_client_name,
         ];
@@ -89,6 +90,13 @@ impl Scenario {
             "`clients[{index}]` can send more requests than it has `values`, and the other values are \
              shown as letters. Set its `limit` to {count}.", index, count)
             })
+        })
+    }
+
+    fn unused_values(&self) -> Option<Words> {
+        self.clients.iter().zip(&self.vocabulary.clients).enumerate().find_map(|(index, (plan, names))| {
+            let value = names.values.get(plan.limit? as usize)?.as_str();
+            Some(words!("`clients[{index}]` reaches its `limit` before it writes “{value}”.", index, value))
         })
     }
 

@@ -66,9 +66,10 @@ impl Sheet<'_> {
         let has_changes =
             slots().any(|(slot, _)| matches!(slot, Slot::Entry(tag, _) if tag.text.contains(CHANGES)));
         let wide = sizes.slot.0 * if has_changes { 1.45 } else { 1.0 };
-        // Columns grow to keep values whole. An entry with a value is tied to that and to its epoch.
+        let weights = self.words.weights_entry();
+        // Columns grow to keep values and weight changes whole. An entry with a value is tied to that and to its epoch.
         let wide = slots().fold(wide, |wide, (slot, _)| match slot {
-            Slot::Entry(tag, _) if tag.ties.contains(' ') => {
+            Slot::Entry(tag, _) if tag.ties.contains(' ') || tag.text == weights => {
                 wide.max(width(&tag.text, 1.0).min(NAME_MAX) * LEGIBLE + 8.0)
             }
             Slot::Empty | Slot::Hole | Slot::Missing | Slot::Compacted | Slot::Entry(..) => wide,

@@ -78,9 +78,10 @@ impl Scenario {
     }
 }
 
-/// Whether a name has only letters, digits, a few signs and inner spaces.
-pub(super) fn is_plain(name: &str) -> bool {
-    name.chars().all(|letter| letter.is_alphanumeric() || " -_.:".contains(letter)) && name.trim() == name
+/// Whether a name has only letters, digits, inner spaces, a few signs and `more_signs`.
+pub(super) fn is_plain(name: &str, more_signs: &str) -> bool {
+    let is_sign = |letter| " -_.:".contains(letter) || more_signs.contains(letter);
+    name.chars().all(|letter| letter.is_alphanumeric() || is_sign(letter)) && name.trim() == name
 }
 
 /// What a name should be instead; `None` if it can stand for a node beside the `earlier` names.
@@ -92,7 +93,7 @@ pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Word
         .is_some_and(|owner| owner == node || earlier.get(owner.index()).is_some_and(|own| !own.is_empty()));
     if name.is_empty() {
         None
-    } else if !is_plain(name) || !name.contains(char::is_alphabetic) {
+    } else if !is_plain(name, "") || !name.contains(char::is_alphabetic) {
         Some(words!(
             "a name made of letters, digits, spaces and “-_.:”, with at least one letter and no leading or \
              trailing spaces"

@@ -58,13 +58,13 @@ forms! {
 
 fn is_value_name(name: &str) -> bool {
     (1..=NAME_MAX).contains(&name.chars().count())
-        && super::names::is_plain(name)
+        && super::names::is_plain(name, "=")
         && Names::ids(name).next().is_none()
 }
 
 /// What the name of a value must be.
 pub(super) fn value_name() -> Words {
-    words!("a value of 1 to {NAME_MAX} letters, digits, spaces and “-_.:”, without a node ID", NAME_MAX)
+    words!("a value of 1 to {NAME_MAX} letters, digits, spaces and “-_.:=”, without a node ID", NAME_MAX)
 }
 
 /// The names that the manual requests of a document introduce for values. They are collected before any field is read,

@@ -2,7 +2,7 @@
 //! votes are needed.
 
 use super::aside::{Aside, Slot, Table, add_tails};
-use super::quorums::component_rule;
+use super::quorums::{component_rule, with_tie};
 use super::wording::{Fill, NOTHING, Wording};
 use super::{Scene, actors, rules};
 use crate::model::picture::{Body, Chip};
@@ -97,9 +97,10 @@ fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     let count = |nodes: NodeSet| {
         let rule = match rules(words, frame)[..] {
             [] => {
-                let own = component_rule(words, frame, latest(nodes)?.1)?;
+                let own = with_tie(words, component_rule(words, frame, latest(nodes)?.1)?, nodes.and(up));
+                let before = before.clone().map(|rule| with_tie(words, rule, nodes.and(up)));
                 let is_enough = |rule: &Rule| rule.is_quorum(0, nodes.and(up));
-                before.clone().filter(|before| is_enough(before) && is_enough(&own)).unwrap_or(own)
+                before.filter(|before| is_enough(before) && is_enough(&own)).unwrap_or(own)
             }
             [rule]
                 if has_one_threshold(rule) && !words.layout.is_unanimous && words.layout.copies.is_none() =>
@@ -129,13 +130,12 @@ fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
         scene.quorums.gap = None;
     }
     scene.quorums.notes.extend(lack.map(|(text, _)| (said!(words.lang, "only {text}", text), None)));
-    for quorum in scene
-        .quorums
-        .shown
-        .iter_mut()
-        .filter(|quorum| quorum.slot.is_some() && quorum.title.ends_with(NOTHING))
-    {
-        quorum.title = said!(words.lang, "stored the entry");
+    // The quorum of an empty entry matters only when it fails to overlap another.
+    if scene.quorums.gap.is_none() {
+        scene.quorums.shown.retain(|quorum| quorum.slot.is_none() || !quorum.title.ends_with(NOTHING));
+        if scene.quorums.shown.len() < 2 {
+            scene.quorums.both = NodeSet::EMPTY;
+        }
     }
 }
 

@@ -224,6 +224,12 @@ pub(super) fn component_rule(words: &Wording, frame: &Frame, node: NodeId) -> Op
     (total > 0).then(|| Rule::new(&weights, &[total / 2 + 1]))
 }
 
+/// A [`component_rule`] as it applies to the nodes `present`, who need only half of the votes if they win a tie.
+pub(super) fn with_tie(words: &Wording, rule: Rule, present: NodeSet) -> Rule {
+    let wins = rule.voters().iter().take(words.layout.tie_breakers).any(|node| present.contains(node));
+    if wins { Rule::new(rule.weights(), &[rule.total().0.div_ceil(2)]) } else { rule }
+}
+
 fn is_client(words: &Wording, node: NodeId) -> bool {
     words.layout.groups.iter().any(|group| group.body == Body::Client && group.nodes.contains(node))
 }

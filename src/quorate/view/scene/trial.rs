@@ -3,7 +3,7 @@
 
 use super::figure::{has_one_threshold, is_rule_unused};
 use super::network::share;
-use super::quorums::{Quorum, Quorums, component_rule};
+use super::quorums::{Quorum, Quorums, component_rule, with_tie};
 use super::sites::Ground;
 use super::wording::Wording;
 use super::{Actor, BUILDERS, Crew, Scene, actors, rules};
@@ -61,7 +61,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject
     let mut quorums = Quorums::default();
     let mut rules: Vec<Rule> = rules(words, frame).into_iter().map(|rule| of_replicas(words, rule)).collect();
     if rules.is_empty() {
-        let (rule, remark) = without_phases(words, frame);
+        let (rule, remark) = without_phases(words, frame, down);
         (rules, quorums.remark) = (Vec::from_iter(rule), Some(remark));
     }
     if is_rule_unused(words, frame) {
@@ -72,6 +72,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject
     }
     if let ([rule], Subject::Tolerance, None) = (&rules[..], subject, quorums.gap)
         && has_one_threshold(rule)
+        && !can_win_tie(words, rule)
         && words.spec.byzantine.is_none()
         && words.layout.copies.is_none()
     {
@@ -108,9 +109,16 @@ fn of_replicas(words: &Wording, rule: &Rule) -> Rule {
 }
 
 /// What a protocol without fixed quorums counts instead, if anything, and a caption that says so.
-fn without_phases(words: &Wording, frame: &Frame) -> (Option<Rule>, String) {
+fn without_phases(words: &Wording, frame: &Frame, down: NodeSet) -> (Option<Rule>, String) {
     let (lang, latest) = (words.lang, frame.nodes.iter().max_by_key(|node| node.epoch));
     if let Some(rule) = latest.and_then(|node| component_rule(words, frame, node.id)) {
+        if can_win_tie(words, &rule) {
+            // One threshold cannot say which half wins, so majorities are shown while there are any.
+            let up = rule.voters().minus(down);
+            let shows_majorities = words.layout.tie_breakers == 1 && rule.is_quorum(0, up);
+            let rule = if shows_majorities { rule } else { with_tie(words, rule, up) };
+            return (Some(rule), said!(lang, "half of the votes can be enough"));
+        }
         return (Some(rule), said!(lang, "a majority of the last primary component"));
     }
     if !words.layout.promotes {
@@ -124,6 +132,10 @@ fn without_phases(words: &Wording, frame: &Frame) -> (Option<Rule>, String) {
     let majority = quorums().filter(|quorum| *quorum > 0).count() / 2 + 1;
     let rule = Rule::new(&weights, &[quorum.max(majority) as u32]);
     (Some(rule), said!(lang, "only a failover needs a quorum"))
+}
+
+fn can_win_tie(words: &Wording, rule: &Rule) -> bool {
+    words.layout.tie_breakers > 0 && rule.total().0.is_multiple_of(2)
 }
 
 /// Shows the quorum that is left when as many nodes as possible crash, the heaviest first.

@@ -222,9 +222,16 @@ impl<'a> Wording<'a> {
             said!(lang, "time {at}", at)
         } else if let Op::Read { .. } | Op::ReadAt { .. } = op {
             said!(lang, "read")
+        } else if let Op::Reweigh { .. } = op {
+            self.weights_entry()
         } else {
             op.to_string().split(' ').next().unwrap_or_default().to_owned()
         }
+    }
+
+    /// The text of a log entry that changes the weights.
+    pub(crate) fn weights_entry(&self) -> String {
+        said!(self.lang, "weights")
     }
 
     /// A client's value, as a recording wrote it or as the scenario names it.
