@@ -14,7 +14,7 @@ const PROTOCOLS = fileURLToPath(new URL("../../src/protocols/", import.meta.url)
 
 /** For each kind of embed: its query, an element that shows that it is ready, and its controls with a key for each. */
 const KINDS = {
-  story: ["embed", "[data-trace]", {
+  story: ["embed&controls=full", "[data-trace]", {
     ".go": "Enter",
     ".votes [role=slider]": "ArrowRight",
     ".fault-whole": "ArrowRight",

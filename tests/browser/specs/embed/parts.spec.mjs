@@ -15,9 +15,9 @@ function watchParts(page) {
 test("a story fetches only its protocol, also when it is edited or left alone", async ({ page, visitor }) => {
   const parts = watchParts(page);
   await page.clock.install();
-  await page.goto("./?embed#scenario=zab/primary-order&open=watch");
+  await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch");
   const trace = await traceOf(page);
-  await page.getByRole("button", { name: "Remove a vote from S1" }).click();
+  await page.getByRole("slider", { name: "Crash of S3: end" }).press("ArrowRight");
   await traceAfter(page, trace);
   await expect(page.locator(".strip svg")).toBeVisible();
   await node(page, "S2").press("Enter");
@@ -40,11 +40,15 @@ test("a figure fetches only its protocol", async ({ page }) => {
 test("further protocols are fetched when they are opened, and all of them to suggest a name", async ({ page, article }) => {
   const parts = watchParts(page);
   await article(`<quorate-run load="now" scenario="zab/primary-order"></quorate-run>`);
-  await traceOf(frameOf(page));
-  await run(page).evaluate((run) => run.open({ version: 1, protocol: "abd", beside: { protocol: "pbft" } }));
+  const trace = await traceOf(frameOf(page));
+  const open = (scenario) => run(page).locator("iframe").evaluate((frame, scenario) => {
+    frame.contentWindow.postMessage({ quorate: 1, do: "open", scenario }, "*");
+  }, scenario);
+  await open({ version: 1, protocol: "abd", beside: { protocol: "pbft" } });
+  await traceAfter(frameOf(page), trace);
   expect(parts()).toEqual(["Abd", "Pbft", "Zab", "editing"]);
-  const refusal = await run(page).evaluate((run) => run.open("kafak/last-replica").catch(String));
-  expect(refusal).toContain("kafka/last-replica");
+  await open("kafak/last-replica");
+  await expect(frameOf(page).getByRole("alert")).toContainText("kafka/last-replica");
   expect(parts()).toContain("rest");
 });
 
