@@ -118,6 +118,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "cli",
         &[
+            "figure",
             "model",
             "quorum",
             "sim",

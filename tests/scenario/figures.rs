@@ -39,14 +39,20 @@ fn the_figures_of_the_book_have_the_outcomes_that_it_describes() {
         ("quorums/read-write", "thresholds.read=1..5", "1 no overlap; 2 tolerates 1; 5 tolerates 0"),
         ("quorums/byzantine", "nodes=3..7", "3 tolerates 0; 4 tolerates 1; 7 tolerates 2"),
         ("quorums/duel", "settings.backoff=false,true", "false writes stop; true “b” is chosen"),
-        ("figures/sentinel", "settings.min-replicas-to-write=0..2", "0 write lost; 1 client cut off; 2 writes stop"),
+        (
+            "figures/sentinel",
+            "settings.min-replicas-to-write=0..2",
+            "0 write lost; 1 client cut off; 2 writes stop",
+        ),
         ("figures/galera", "weights[0]=0..3", "0 Paris; 1 writes stop; 2 Frankfurt"),
         ("figures/psa", "weights[2]=0,1", "0 writes stop; 1 primary cannot commit"),
         ("figures/paxos", "by_hand[1].at=15,35", "15 “sushi” is chosen; 35 “pizza” is chosen"),
     ] {
         let figure = Figure::new(&of_book(name), vary, View::Scene).expect(name);
         let control = figure.control().expect("a control");
-        let ranges = bar(&figure).into_iter().map(|range| format!("{} {}", control.value(range.indices.start), range.label.get(Lang::En)));
+        let ranges = bar(&figure)
+            .into_iter()
+            .map(|range| format!("{} {}", control.value(range.indices.start), range.label.get(Lang::En)));
         assert_eq!(ranges.collect::<Vec<_>>().join("; "), expected, "{name}");
     }
 }
@@ -108,7 +114,9 @@ fn a_field_or_range_that_makes_no_sense_is_refused_with_the_reason() {
 
 #[test]
 fn a_sweep_takes_whole_ranges_nodes_and_dotted_settings() {
-    let sweep = |scenario: &Scenario, vary| Sweep::new(scenario, vec![Axis::parse(vary).expect(vary)], 1, None).expect(vary);
+    let sweep = |scenario: &Scenario, vary| {
+        Sweep::new(scenario, vec![Axis::parse(vary).expect(vary)], 1, None).expect(vary)
+    };
     let sizes = sweep(&of_book("quorums/heavy-node"), "nodes=2..7");
     assert_eq!((sizes.points(), sizes.scenario(1).expect("a scenario").1.weights), (6, vec![4, 1, 1]));
     let kafka = sweep(find("kafka/last-replica").expect("a story"), "settings.min.insync.replicas=1..3");
@@ -118,8 +126,40 @@ fn a_sweep_takes_whole_ranges_nodes_and_dotted_settings() {
 
 #[test]
 fn the_outcome_bar_of_the_playground_names_the_site_that_stays_available() {
-    let mut search = RangeSearch::new(&of_book("figures/galera"), Parameter::Weight(NodeId(0)), 0..=2, 10).expect("a range");
+    let mut search = RangeSearch::new(&of_book("figures/galera"), Parameter::Weight(NodeId(0)), 0..=2, 10)
+        .expect("a range");
     while search.advance() {}
     let labels: Vec<_> = search.ranges().iter().map(|range| range.label.get(Lang::En).to_owned()).collect();
     assert_eq!(labels, ["Paris stays available", "the cluster is stuck", "Frankfurt stays available"]);
+}
+
+#[test]
+fn a_sentence_does_not_leave_out_what_would_make_it_misleading() {
+    let sites = r#""sites": {"A": ["S1"], "B": ["S2"], "C": ["S3"]}"#;
+    let in_turn = format!(
+        r#"{sites}, "faults": [{{"crash": "B", "from": 200, "until": 700}}, {{"crash": "C", "from": 1200}}]"#
+    );
+    for (fields, view, expected) in [
+        (in_turn.as_str(), View::Scene, "A stays available"),
+        (
+            r#""faults": [{"crash": "S1", "from": 1950}]"#,
+            View::Scene,
+            "The run ends during a temporary outage",
+        ),
+        (r#""priorities": {"S2": 0, "S3": 0}"#, View::Quorums, "writes also depend on specific nodes"),
+        (r#""changes": [{"at": 500, "weights": [5, 1, 1]}]"#, View::Quorums, "The cluster stays available"),
+    ] {
+        let json = format!(
+            r#"{{"version": 1, "protocol": "raft", "nodes": 3, "leader": "S1", "duration": 2000, {fields}}}"#
+        );
+        let figure = Figure::new(&from_json(&json).expect(fields), "none", view).expect(fields);
+        let sentence = statement(&figure, 0).sentence;
+        assert!(sentence.get(Lang::En).contains(expected), "{fields}: {sentence:?}");
+    }
+}
+
+#[test]
+fn a_value_that_a_script_has_decided_is_not_lost() {
+    let run = Run::of(find("script/weighted-vote-solved").expect("an exercise")).cluster;
+    assert_eq!(Outcome::of(&*run), Outcome::Fine);
 }

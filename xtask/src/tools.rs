@@ -27,7 +27,8 @@ pub const WASM_BINDGEN: Need = Need {
     found: |project| {
         let program = machine::program_in(&project.tools("bin"), "wasm-bindgen")?;
         let built = modified(&program)?;
-        let source = ["main.rs", "merge.rs", "pack.rs", "Cargo.toml", "Cargo.lock"].map(|file| bindgen(project).join(file));
+        let source = ["main.rs", "merge.rs", "pack.rs", "Cargo.toml", "Cargo.lock"]
+            .map(|file| bindgen(project).join(file));
         let current = source.iter().all(|file| modified(file).is_some_and(|changed| changed <= built));
         current.then(|| project.shown(&program))
     },

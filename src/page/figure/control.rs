@@ -7,8 +7,8 @@ use crate::host::asked::query;
 use crate::host::sliced::in_slices;
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
-use crate::timeline::strip::shapes::{BAND, frame_shape, paint_order, range_shape};
 use crate::timeline::strip;
+use crate::timeline::strip::shapes::{BAND, frame_shape, paint_order, range_shape};
 use quorate::figure::{BarRange, BarSearch, Control, Field};
 use quorate::model::{Lang, said};
 use quorate::scenario::Scenario;
@@ -24,9 +24,11 @@ const SCALE: f64 = 1.1;
 pub(super) fn label(host: &Host, control: &Control, scenario: &Scenario, lang: Lang) -> String {
     let own = query().and_then(|query| query.get("label")).filter(|label| !label.trim().is_empty());
     own.unwrap_or_else(|| match control.field {
-        Field::Parameter(parameter) => strip::name(host, parameter, scenario, lang).trim_end_matches(" =").to_owned(),
+        Field::Parameter(parameter) => {
+            strip::name(host, parameter, scenario, lang).trim_end_matches(" =").to_owned()
+        }
         Field::Nodes => said!(lang, "Nodes"),
- Field::ActionTime => said!(lang, "Time"),
+        Field::ActionTime => said!(lang, "Time"),
     })
 }
 
@@ -65,22 +67,42 @@ pub(super) fn Slider(SliderProps { panel, state: ByAddress(state), ranges }: &Sl
     let extent = |range: &BarRange| (cell * range.indices.start as f64, cell * range.indices.end as f64);
     let values = |range: &BarRange| {
         let (first, last) = (range.indices.start, range.indices.end - 1);
-        let from = if first < last { control.text(first, lang).trim_end_matches(" ms").to_owned() + "–" } else { String::new() };
+        let from = if first < last {
+            control.text(first, lang).trim_end_matches(" ms").to_owned() + "–"
+        } else {
+            String::new()
+        };
         from + &control.text(last, lang)
     };
     let described = |range: &BarRange| [&values(range), lang.marks().colon, range.label.get(lang)].concat();
     let all = ranges.as_deref().unwrap_or_default();
     let mut order = Vec::from_iter(0..all.len());
     order.sort_by_cached_key(|index| paint_order(all[*index].tone));
-    let shape = |range: &BarRange| range_shape(extent(range), range.tone, vec![described(range), range.label.get(lang).to_owned(), values(range)], "", SCALE);
+    let shape = |range: &BarRange| {
+        range_shape(
+            extent(range),
+            range.tone,
+            vec![described(range), range.label.get(lang).to_owned(), values(range)],
+            "",
+            SCALE,
+        )
+    };
     let mut shapes: Vec<_> = order.into_iter().map(|index| shape(&all[index])).collect();
     shapes.push(match ranges {
         Some(_) => frame_shape(all.iter().find(|range| range.indices.contains(&index)).map(extent), SCALE),
-        None => range_shape((0.0, cell * count as f64), "tone-unknown", vec![said!(lang, "Simulating…")], "", SCALE),
+        None => range_shape(
+            (0.0, cell * count as f64),
+            "tone-unknown",
+            vec![said!(lang, "Simulating…")],
+            "",
+            SCALE,
+        ),
     });
     let oninput = {
         let (state, host) = (Rc::clone(state), panel.host.clone());
-        move |event: InputEvent| state.set(&host, event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize)
+        move |event: InputEvent| {
+            state.set(&host, event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize)
+        }
     };
     html! {
         <div class="figure-control" ref={field}>

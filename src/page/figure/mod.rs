@@ -49,8 +49,10 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
         let caption = told.map(|telling| host.named(&telling.caption.text));
         (Rc::clone(session.scenario()), session.frame().at, session.playback().playing, caption)
     });
-    let link = use_memo(ByAddress(Rc::clone(&scenario)), |_| host.read(|session| links::link_to_open(&host, session)));
-    let is_on_the_way = statement.as_ref().is_some_and(|statement| at < statement.at);
+    let link = use_memo(ByAddress(Rc::clone(&scenario)), |_| {
+        host.read(|session| links::link_to_open(&host, session))
+    });
+    let is_on_the_way = is_playing || statement.as_ref().is_some_and(|statement| at < statement.at);
     let (sentence, tone) = match (&statement, caption.filter(|_| is_on_the_way)) {
         (_, Some(caption)) => (caption, ""),
         (Some(statement), None) => (statement.sentence.get(lang).to_owned(), statement.tone),

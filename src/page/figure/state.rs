@@ -26,6 +26,7 @@ pub(super) struct State {
     index: Cell<usize>,
     /// The statement about the run, once that is computed. Its time is the moment to show.
     statement: RefCell<Option<Statement>>,
+    was_playing: Cell<bool>,
     keep: Cell<Option<Timeout>>,
 }
 
@@ -35,13 +36,14 @@ struct Latest(RefCell<Option<Rc<State>>>);
 
 /// Opens the figure that the address asks for, and returns the scenario to begin with.
 pub(crate) fn open(page: &Page, scenario: &Scenario, at: Option<Time>) -> Result<Scenario, Words> {
-    let (vary, view) = (query().and_then(|query| query.get("vary")), page.asked().view.unwrap_or(View::Stage));
+    let (vary, view) =
+        (query().and_then(|query| query.get("vary")), page.asked().view.unwrap_or(View::Stage));
     let figure = Figure::new(scenario, &vary.unwrap_or_default(), view.staged().unwrap_or_default())?;
     let kept = field(&dom::fragment(), VALUE).and_then(|index| index.parse().ok());
     let kept = kept.filter(|index| figure.control().is_some_and(|control| *index < control.count()));
     let index = kept.unwrap_or_else(|| figure.initial());
-    let (first, (statement, keep)) = (figure.scenario(index), Default::default());
-    let state = State { figure, view, at, index: Cell::new(index), statement, keep };
+    let (first, (statement, was_playing, keep)) = (figure.scenario(index), Default::default());
+    let state = State { figure, view, at, index: Cell::new(index), statement, was_playing, keep };
     page.state::<Latest>().0.replace(Some(Rc::new(state)));
     Ok(first)
 }
@@ -84,10 +86,16 @@ impl State {
     /// The statement about the run; `None` while that is being computed. A new one moves the run to its moment.
     pub(super) fn statement(&self, host: &Host) -> Option<Statement> {
         if self.statement.borrow().is_none() && host.read(Session::computing).is_none() {
-            let (mut statement, end) = host.read(|session| (self.figure.statement(session.scenario(), session.run()), session.run().computed()));
+            let (mut statement, end) = host.read(|session| {
+                (self.figure.statement(session.scenario(), session.run()), session.run().computed())
+            });
             statement.at = self.at.unwrap_or(statement.at).min(end);
             let has_story = host.read(|session| !session.scenario().story.is_empty());
-            host.act(Action::SetSpeed(if has_story { Speed::Auto } else { Speed::Ratio(statement.at.as_ms() / PLAY_MS) }));
+            host.act(Action::SetSpeed(if has_story {
+                Speed::Auto
+            } else {
+                Speed::Ratio(statement.at.as_ms() / PLAY_MS)
+            }));
             host.act(Action::SeekPast(statement.at));
             self.statement.replace(Some(statement));
         }
@@ -100,9 +108,14 @@ impl State {
     }
 
     pub(super) fn stop_at_moment(&self, host: &Host, session: &Session) {
-        if let Some(at) = self.reached(session).filter(|_| session.playback().playing) {
+        // A caption at that very moment gets its reading time first.
+        if let Some(at) = self
+            .reached(session)
+            .filter(|at| session.frame().at > *at && (session.playback().playing || self.was_playing.get()))
+        {
             host.act(Action::Pause);
             host.act(Action::SeekPast(at));
         }
+        self.was_playing.set(session.playback().playing);
     }
 }

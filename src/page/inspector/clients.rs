@@ -85,7 +85,9 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     let zoom = use_state_eq(|| 0_i32);
     let known = use_known(&props.host);
     let seen = props.host.read(|session| seen(&props.host, session, &known, 2f64.powi(*zoom), lang));
-    let row = |operation: &Operation| props.host.read(|session| row(&props.host, session.run(), operation, seen.at, lang));
+    let row = |operation: &Operation| {
+        props.host.read(|session| row(&props.host, session.run(), operation, seen.at, lang))
+    };
     let mut head = say(
         words::OPERATIONS_HEAD,
         lang,

@@ -50,8 +50,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
     };
     // If only roles are left, a list is enough.
     if !(promises || accepts || decides) {
-        let role =
-            |row: &Row| html! { <li key={row.node.0}><b>{ name(row.node) }</b>{ " " }{ host.named(row.role) }</li> };
+        let role = |row: &Row| html! { <li key={row.node.0}><b>{ name(row.node) }</b>{ " " }{ host.named(row.role) }</li> };
         return html! { <ul class="role-list" aria-label={words::STATE.get(lang)}>{ for rows.iter().map(role) }</ul> };
     }
     let row = |row: &Row| {

@@ -391,7 +391,10 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let view = rest::rest().filter(|_| !self.asked.is_figure).map(|rest| rest.view).or(player().map(|player| player.view));
+        let view = rest::rest()
+            .filter(|_| !self.asked.is_figure)
+            .map(|rest| rest.view)
+            .or(player().map(|player| player.view));
         view.map_or_else(|| self.view_told(ctx, None, None), |view| view(self, ctx))
     }
 

@@ -38,7 +38,8 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
         own.map(|choice| button(host, place, choice)).collect()
     };
     let folded = |text: Text, inside: Html| html! { <details key={text.en}><summary>{ text.get(lang) }</summary>{ inside }</details> };
-    let why = (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(&host.named(&why), lang) }</p> });
+    let why =
+        (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(&host.named(&why), lang) }</p> });
     let rare = buttons(true);
     let own = node.map(|node| {
         [
@@ -139,7 +140,12 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
             let node = plan.and_then(|plan| plan.target).or_else(likely)?;
             choices.client(node, plan.map(|plan| plan.key).unwrap_or_default());
             let through = say(words::THROUGH, lang, &[("node", &node.to_string())]);
-            (lab.layout().names(lang).client(client).unwrap_or(words::CLIENT_NAME.get(lang)).to_owned(), through, String::new(), None)
+            (
+                lab.layout().names(lang).client(client).unwrap_or(words::CLIENT_NAME.get(lang)).to_owned(),
+                through,
+                String::new(),
+                None,
+            )
         }
         Target::Wall | Target::Votes(..) | Target::Step(_) | _ => return None,
     };

@@ -74,7 +74,8 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     };
     // While the attempt is played, its events are told where the goal stood.
     let is_told = host.read(|session| session.playback().playing) && !is_proving;
-    let sentence = (props.bench || is_told).then(|| html! { <p>{ host.authored(trial.say.0.get(lang)) }</p> });
+    let sentence =
+        (props.bench || is_told).then(|| html! { <p>{ host.authored(trial.say.0.get(lang)) }</p> });
     let next = (props.bench && reached && !trial.is_last).then(|| {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
     });

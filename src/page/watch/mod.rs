@@ -127,7 +127,10 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
         let is_over = seen.goal.as_ref().is_some_and(|trial| trial.is_reached() && trial.is_last);
         // An embed may have to fetch the protocol of the next lesson first.
-        use_memo((lesson, is_over && !host.is_fetching()), |(lesson, is_over)| if *is_over { lesson.0.leads_to() } else { None })
+        use_memo(
+            (lesson, is_over && !host.is_fetching()),
+            |(lesson, is_over)| if *is_over { lesson.0.leads_to() } else { None },
+        )
     };
     // The element with the focus may go when a question comes or was answered: then what follows has it.
     let focused = use_mut_ref(|| false);

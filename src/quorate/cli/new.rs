@@ -32,7 +32,7 @@ pub(crate) fn create(
     out: &mut impl Write,
 ) -> Result<u8, Failure> {
     if path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("json")) {
-        scenario(path, from.unwrap_or("raft"), lang, out)
+        scenario(path, from.unwrap_or(crate::catalogue::PROTOCOLS[0].id), lang, out)
     } else if from.is_some() {
         Err(Failure::Input(said!(lang, "--from requires a file name that ends in .json.")))
     } else {

@@ -41,7 +41,8 @@ pub(super) fn print(
         return Err(refused(said!(lang, "--stretches needs exactly one field, such as `faults[0]=0..500`.")));
     };
     let (path, values) = vary.split_once('=').unwrap_or((vary, ""));
-    let parameter = Parameter::at_path(path, scenario).filter(|found| !matches!(found, Parameter::Setting(_)));
+    let parameter =
+        Parameter::at_path(path, scenario).filter(|found| !matches!(found, Parameter::Setting(_)));
     let parameter = parameter.ok_or_else(|| {
         refused(said!(
             lang,

@@ -45,13 +45,21 @@ impl Picture {
         &self,
         scenario: &Scenario,
         run: &mut dyn Cluster,
-        at: Time, figure: &Figure,
+        at: Time,
+        figure: &Figure,
         sentence: &str,
     ) -> String {
         let (layout, frame) = (scenario.layout(), frame_at(Moment::Time(at), run));
         let height = self.zoom() * if self.is_upright() { FIGURE_HEIGHT.1 } else { FIGURE_HEIGHT.0 };
         let size = (self.width, height);
-        let sight = Sight { size, view: figure.view(), shows_overlap: figure.shows_overlap(), is_told: true, is_figure: true, ..self.sight(&layout, run, &frame) };
+        let sight = Sight {
+            size,
+            view: figure.view(),
+            shows_overlap: figure.shows_overlap(),
+            is_told: true,
+            is_figure: true,
+            ..self.sight(&layout, run, &frame)
+        };
         let (mut stage, mut caption) = (Stage::default(), Caption::new(self.width, height + 6.0));
         stage.set(&sight);
         let shapes = vec![stage.still(&sight), caption.add(sentence, 15.0 * self.zoom(), "var(--ink)")];

@@ -39,7 +39,11 @@ impl Difference {
             Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) | Fact::FirstTry(_) => {
                 Topic::Requests
             }
-            Fact::EndsInOutage(_) | Fact::Outage(_) | Fact::Downtime(_) | Fact::StartUp(_) | Fact::AvailableSites(_) => Topic::Outages,
+            Fact::EndsInOutage(_)
+            | Fact::Outage(_)
+            | Fact::Downtime(_)
+            | Fact::StartUp(_)
+            | Fact::AvailableSites(_) => Topic::Outages,
             Fact::Read(_) | Fact::Conditional(..) => Topic::Replies,
             Fact::CrashesTolerated(_) => Topic::Tolerance,
             Fact::Latency(_) | Fact::Convergence(_) => Topic::Latency,

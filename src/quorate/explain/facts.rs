@@ -67,7 +67,7 @@ pub enum Fact {
     Latency(Span),
     /// The time until nodes that average their numbers agree.
     Convergence(Span),
-    /// The sites at which writes are accepted while the most faults are in effect. There is at least one.
+    /// The sites at which writes are accepted during every fault. There is at least one.
     AvailableSites(Vec<String>),
 }
 

@@ -100,7 +100,11 @@ impl Comparison {
                 (text!("Byzantine weight tolerated"), aspect.original != aspect.edited)
             }
             Fact::Leaders(_) => (text!("Leaders"), false),
-            Fact::Undecided(_) | Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) | Fact::AvailableSites(_) => return None,
+            Fact::Undecided(_)
+            | Fact::Unconfirmed(_)
+            | Fact::Refused(_)
+            | Fact::TimedOut(_)
+            | Fact::AvailableSites(_) => return None,
         };
         (applies || self.is_in_headline(aspect)).then_some(label)
     }

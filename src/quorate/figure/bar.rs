@@ -61,7 +61,10 @@ impl<'a> BarSearch<'a> {
             } else {
                 let statement = self.figure.statement(&scenario, &*run);
                 let position = self.found.partition_point(|range| range.indices.start < index);
-                self.found.insert(position, BarRange { indices: index..index + 1, label: statement.label, tone: statement.tone });
+                self.found.insert(
+                    position,
+                    BarRange { indices: index..index + 1, label: statement.label, tone: statement.tone },
+                );
             }
         } else if let Some(index) = self.planned.pop().or_else(|| self.border()) {
             let scenario = self.figure.scenario(index);

@@ -59,7 +59,13 @@ impl Control {
     /// Checks the number of values, and that each gives a valid scenario.
     fn check(&self, scenario: &Scenario) -> Result<(), Words> {
         let (path, count) = (&self.axis.path, self.count());
-        let is_consecutive = || (0..count).all(|index| self.number(index).is_some_and(|number| Some(number - index as f64) == self.number(0)));
+        let is_consecutive = || {
+            (0..count).all(|index| {
+                self.number(index).is_some_and(|number| {
+                    number.fract() == 0.0 && Some(number - index as f64) == self.number(0)
+                })
+            })
+        };
         if count < 2 || count > LISTED_MAX && !is_consecutive() {
             return Err(words!(
                 "`vary` must have 2 to {LISTED_MAX} values or a range of whole numbers, but the number of values is {count}.",
@@ -70,10 +76,16 @@ impl Control {
         // The valid numbers of a field have no gaps, so the ends of a long range decide.
         for index in (0..count).filter(|index| count <= LISTED_MAX || [0, count - 1].contains(index)) {
             let end = scenario.duration.as_ms();
-            let is_start = matches!(self.field, Field::ActionTime | Field::Parameter(Parameter::Fault(_) | Parameter::Start(_)));
+            let is_time = matches!(
+                self.field,
+                Field::ActionTime
+                    | Field::Parameter(Parameter::Fault(_) | Parameter::Start(_) | Parameter::End(_))
+            );
             let why = match self.scenario(index) {
                 Err(refusal) => sentence(&refusal),
-                Ok(_) if is_start && self.number(index) > Some(end) => words!("The run ends at {end} ms.", end),
+                Ok(_) if is_time && self.number(index) > Some(end) => {
+                    words!("The run ends at {end} ms.", end)
+                }
                 Ok(_) => continue,
             };
             let value = clipped(&self.value(index));
@@ -86,7 +98,9 @@ impl Control {
     fn nearest(&self, own: Option<u64>, scenario: &Scenario) -> usize {
         let distance = |index: &usize| match self.number(*index).zip(own) {
             Some((number, own)) => own.abs_diff((number * self.unit as f64) as u64),
-            None => u64::from(!self.scenario(*index).is_ok_and(|other| other.settings.has_values_of(&scenario.settings))),
+            None => u64::from(
+                !self.scenario(*index).is_ok_and(|other| other.settings.has_values_of(&scenario.settings)),
+            ),
         };
         (0..self.count()).min_by_key(distance).unwrap_or(0)
     }
@@ -147,8 +161,13 @@ fn field(path: &str, scenario: &Scenario) -> Result<(Field, Option<u64>), Words>
     let similar = Parameter::all(scenario).into_iter().filter(|(_, other)| path.starts_with(other.field()));
     let (known, path) = (similar.map(|(own, _)| own).collect::<Vec<_>>().join(", "), clipped(path));
     Err(match known.is_empty() {
-        true => words!("`vary` must name `nodes`, or a weight, threshold, setting, fault time or request time that this scenario has, but got `{path}`.", path),
-        false => words!("`vary` must name a field of this scenario ({known}), but got `{path}`.", known, path),
+        true => words!(
+            "`vary` must name `nodes`, or a weight, threshold, setting, fault time or request time that this scenario has, but got `{path}`.",
+            path
+        ),
+        false => {
+            words!("`vary` must name a field of this scenario ({known}), but got `{path}`.", known, path)
+        }
     })
 }
 
@@ -158,7 +177,8 @@ fn kind(parameter: Parameter, scenario: &Scenario) -> Option<&'static SettingKin
 }
 
 fn unit(parameter: Parameter, scenario: &Scenario) -> u64 {
-    let is_span = matches!(kind(parameter, scenario), Some(SettingKind::Span { .. } | SettingKind::Range { .. }));
+    let is_span =
+        matches!(kind(parameter, scenario), Some(SettingKind::Span { .. } | SettingKind::Range { .. }));
     if is_span || parameter.fault().is_some() { 1_000 } else { 1 }
 }
 
@@ -179,7 +199,9 @@ pub fn vary_of(scenario: &Scenario, parameter: Parameter) -> Option<String> {
     let most = (range.end() / unit).min(least + SUGGESTED_STEPS);
     let candidates = match kind(parameter, scenario) {
         Some(SettingKind::Switch { .. }) => vec!["false,true".to_owned()],
-        Some(SettingKind::Choice { options, .. }) => vec![options.iter().map(|option| option.id).collect::<Vec<_>>().join(",")],
+        Some(SettingKind::Choice { options, .. }) => {
+            vec![options.iter().map(|option| option.id).collect::<Vec<_>>().join(",")]
+        }
         // Some nodes must keep a vote.
         _ => vec![format!("{least}..{most}"), format!("{}..{most}", least + 1)],
     };

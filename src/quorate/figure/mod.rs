@@ -53,7 +53,8 @@ impl Figure {
     /// Whether it is about the overlap of two quorums, and not about the nodes that may crash.
     #[must_use]
     pub fn shows_overlap(&self) -> bool {
-        self.control().is_some_and(|control| matches!(control.field, Field::Parameter(Parameter::Threshold(_))))
+        self.control()
+            .is_some_and(|control| matches!(control.field, Field::Parameter(Parameter::Threshold(_))))
     }
 
     /// The index of the value that is nearest to the scenario's own.
@@ -73,7 +74,10 @@ impl Figure {
     #[must_use]
     pub fn statement(&self, scenario: &Scenario, run: &dyn Cluster) -> Statement {
         let varies_votes = self.control().is_some_and(|control| {
-            matches!(control.field, Field::Nodes | Field::Parameter(Parameter::Weight(_) | Parameter::Threshold(_)))
+            matches!(
+                control.field,
+                Field::Nodes | Field::Parameter(Parameter::Weight(_) | Parameter::Threshold(_))
+            )
         });
         let is_about_quorums = match run.plan().faults.is_empty() {
             true => self.view == View::Quorums || varies_votes && scenario.interventions.is_empty(),

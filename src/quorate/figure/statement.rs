@@ -1,10 +1,10 @@
 //! Sums up one run in one sentence, from its [`RunSummary`]. The worst fact comes first.
 
 use crate::explain::{self, Fact, configuration_facts, facts, ms};
-use crate::model::{Lang, OutageCause, Span, Time};
+use crate::model::{Lang, NodeSet, OutageCause, Span, Time};
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::{Cluster, Kind, Trace};
-use crate::verdict::{Outcome, Peak, RequestOutcome, RunResult, RunSummary};
+use crate::sim::{Cluster, Kind};
+use crate::verdict::{Outcome, Peak, Request, RequestOutcome, RunResult, RunSummary, Service};
 use crate::view::names;
 
 /// The longest evidence of a violation that fits below a diagram on a phone, in characters.
@@ -32,13 +32,36 @@ pub struct Statement {
 
 impl Statement {
     /// Sums up a finished run. If it `is_about_quorums`, a run without a failure is described by what its quorums tolerate.
-    pub(super) fn of(scenario: &Scenario, run: &dyn Cluster, is_about_quorums: bool, shows_overlap: bool) -> Self {
+    pub(super) fn of(
+        scenario: &Scenario,
+        run: &dyn Cluster,
+        is_about_quorums: bool,
+        shows_overlap: bool,
+    ) -> Self {
         let summary = &*RunSummary::of(run);
-        let run = Run { scenario, trace: run.trace(), summary, facts: facts(summary, Time(0)), peak: Peak::of(run, summary) };
+        let run = Run {
+            scenario,
+            cluster: run,
+            summary,
+            facts: facts(summary, Time(0)),
+            peak: Peak::of(run, summary),
+        };
         let is_fine = summary.verdict.outcome() == Outcome::Fine;
-        let of_quorums = is_about_quorums.then(|| run.hazard().or_else(|| run.tolerance(shows_overlap).filter(|_| is_fine)));
-        let found = of_quorums.flatten().or_else(|| run.failure()).or_else(|| run.stoppage());
-        let found = found.unwrap_or_else(|| run.with_hazard(run.result().or_else(|| run.sites()).or_else(|| run.only_write()).unwrap_or_else(|| run.service())));
+        let of_quorums = || {
+            is_about_quorums
+                .then(|| run.hazard().or_else(|| run.tolerance(shows_overlap).filter(|_| is_fine)))?
+        };
+        // Without faults, a violation by disjoint quorums is a matter of luck, and the rule is the subject.
+        let found = run.hazard().filter(|_| is_about_quorums && run.peak.is_none());
+        let found = found.or_else(|| run.failure()).or_else(of_quorums).or_else(|| run.stoppage());
+        let found = found.unwrap_or_else(|| {
+            run.with_hazard(
+                run.result()
+                    .or_else(|| run.sites())
+                    .or_else(|| run.only_write())
+                    .unwrap_or_else(|| run.service()),
+            )
+        });
         let layout = scenario.layout();
         let sentence = |lang: Lang| {
             let clause = found.sentence.get(lang).trim_end_matches(['.', '。']).to_owned();
@@ -56,7 +79,7 @@ impl Statement {
 /// The facts about a run. Each method describes one kind of outcome as a clause, or returns `None` if the run has another.
 struct Run<'a> {
     scenario: &'a Scenario,
-    trace: &'a Trace,
+    cluster: &'a dyn Cluster,
     summary: &'a RunSummary,
     facts: Vec<(Fact, Option<Time>)>,
     peak: Option<Peak>,
@@ -81,7 +104,8 @@ impl Run<'_> {
     /// Quorum rules that allow a violation.
     fn hazard(&self) -> Option<Statement> {
         let fact = configuration_facts(&self.summary.configuration).into_iter().find(Fact::is_alarming)?;
-        let label = if matches!(fact, Fact::DisjointQuorums(_)) { words!("no overlap") } else { words!("can fork") };
+        let label =
+            if matches!(fact, Fact::DisjointQuorums(_)) { words!("no overlap") } else { words!("can fork") };
         Some(self.say(BAD, label, clause(&fact)))
     }
 
@@ -95,11 +119,20 @@ impl Run<'_> {
     /// The size of a quorum, and the failures that it leaves room for.
     fn tolerance(&self, shows_overlap: bool) -> Option<Statement> {
         let configuration = &self.summary.configuration;
-        let (crashes, _) = configuration.crashes_and_smallest_quorum()?;
+        let (crashes, _) =
+            configuration.crashes_and_smallest_quorum().filter(|_| self.scenario.changes.is_empty())?;
+        if crashes > 0 && !self.is_quorum_enough(crashes) {
+            let sentence = words!(
+                "{quorum}, but writes also depend on specific nodes",
+                quorum = clause(&Fact::CrashesTolerated(crashes))
+            );
+            return Some(self.say(PLAIN, words!("needs specific nodes"), sentence));
+        }
         let is_equal = self.scenario.weights.iter().all(|weight| *weight == 1);
         let byzantine = configuration.byzantine_weight_tolerated().filter(|_| is_equal);
         let count = byzantine.map_or(crashes, |nodes| nodes.min(crashes));
-        let heavy = configuration.fatal_crashes().and_then(|(nodes, ..)| nodes.iter().next()).filter(|_| !is_equal);
+        let heavy =
+            configuration.fatal_crashes().and_then(|(nodes, ..)| nodes.iter().next()).filter(|_| !is_equal);
         let effect = match (count, byzantine, heavy) {
             (0, _, Some(node)) => words!("the cluster stops if {node} crashes", node),
             _ if crashes == 0 => words!("a single crash can stop the cluster"),
@@ -111,24 +144,56 @@ impl Run<'_> {
         let sentence = match configuration.threshold() {
             Some((1, 1)) => effect,
             Some(_) if shows_overlap => words!("any two quorums overlap, and {effect}", effect),
-            Some((needed, total)) if is_equal => words!("a quorum is {needed} of {total} nodes, so {effect}", needed, total, effect),
-            Some((needed, total)) => words!("a quorum is {needed} of {total} votes, so {effect}", needed, total, effect),
+            Some((needed, total)) if is_equal => {
+                words!("a quorum is {needed} of {total} nodes, so {effect}", needed, total, effect)
+            }
+            Some((needed, total)) => {
+                words!("a quorum is {needed} of {total} votes, so {effect}", needed, total, effect)
+            }
+            None if !self.scenario.arbiters.is_empty() => {
+                words!("arbiters cannot store writes, so {effect}", effect)
+            }
+            None if count == 0 => words!("the quorums overlap, but {effect}", effect),
             None => words!("the quorums overlap, and {effect}", effect),
         };
         Some(self.say(if count == 0 { MILD } else { GOOD }, words!("tolerates {count}", count), sentence))
     }
 
+    /// Whether any quorum that is left after some crashes can serve writes: a node that may lead is left too, and no
+    /// coordinator or participant is indispensable.
+    fn is_quorum_enough(&self, crashes: u32) -> bool {
+        let (scenario, mut servers) = (self.scenario, NodeSet::EMPTY);
+        for change in self.cluster.write_paths() {
+            // Byzantine protocols replace their coordinator.
+            if !change.path.participants.is_empty()
+                || change.path.coordinator.is_some() && scenario.spec().byzantine.is_none()
+            {
+                return false;
+            }
+            if change.path.is_server && scenario.priorities.get(change.node.index()) != Some(&0) {
+                servers = servers.or(NodeSet::only(change.node));
+            }
+        }
+        servers.minus(scenario.arbiters).len() > crashes as usize
+    }
+
     /// A lost write, a violation, a stale read, or several leaders that accept writes.
     fn failure(&self) -> Option<Statement> {
         let rivals = self.peak.as_ref().filter(|peak| !peak.rivals.is_empty()).map(|peak| {
-            words!("{nodes} can accept writes at the same time", nodes = Words::each(|lang| names::nodes(peak.rivals.iter(), lang)))
+            words!(
+                "{nodes} can accept writes at the same time",
+                nodes = Words::each(|lang| names::nodes(peak.rivals.iter(), lang))
+            )
         });
         let stale = self.occurred(|fact| matches!(fact, Fact::Stale(_)));
-        let (label, (sentence, at)) = if let Some(lost) = self.occurred(|fact| matches!(fact, Fact::Lost(_))) {
+        let (label, (sentence, at)) = if let Some(lost) = self.occurred(|fact| matches!(fact, Fact::Lost(_)))
+        {
             (words!("write lost"), lost)
         } else if let Some((violated, at)) = self.occurred(|fact| matches!(fact, Fact::Violation(_))) {
-            let witness = self.summary.witness.as_ref().map(|witness| Words::each(|lang| witness.sentence(lang)));
-            let witness = witness.filter(|text| rivals.is_none() && text.get(Lang::En).chars().count() <= WITNESS_MAX);
+            let witness =
+                self.summary.witness.as_ref().map(|witness| Words::each(|lang| witness.sentence(lang)));
+            let witness =
+                witness.filter(|text| rivals.is_none() && text.get(Lang::En).chars().count() <= WITNESS_MAX);
             (words!("violation"), (witness.unwrap_or(violated), at))
         } else if let Some((sentence, at)) = stale.filter(|_| !self.summary.is_stuck()) {
             return Some(Statement { sentence, label: words!("stale read"), at, tone: WARN });
@@ -163,11 +228,17 @@ impl Run<'_> {
             let sentence = words!("{available}, but {clients}", available, clients);
             return Some(self.say(tone, words!("client cut off"), sentence));
         }
-        let mut moments = [summary.end].into_iter().chain(self.peak.as_ref().map(|peak| peak.at));
-        let Some((outage, at)) = moments.find_map(|at| Some((summary.outages.iter().find(|outage| outage.covers(at))?, at))) else {
+        let mut moments = [summary.end]
+            .into_iter()
+            .chain(self.peak.as_ref().filter(|_| summary.outages.len() == 1).map(|peak| peak.at));
+        let Some((outage, at)) =
+            moments.find_map(|at| Some((summary.outages.iter().find(|outage| outage.covers(at))?, at)))
+        else {
             let (sentence, at) = self.occurred(|fact| matches!(fact, Fact::Stuck(_)))?;
-            let is_served = self.peak.as_ref().is_some_and(|peak| peak.at == summary.end && !peak.served.is_empty());
-            let sentence = match is_served && summary.requests.iter().any(|request| request.ended().is_none()) {
+            let is_served =
+                self.peak.as_ref().is_some_and(|peak| peak.at == summary.end && !peak.served.is_empty());
+            let sentence = match is_served && summary.requests.iter().any(|request| request.ended().is_none())
+            {
                 true => words!("a client is stuck waiting for a reply"),
                 false => sentence,
             };
@@ -175,11 +246,21 @@ impl Run<'_> {
         };
         let (.., cause) = outage.joined_periods().into_iter().rfind(|(from, ..)| *from <= at)?;
         // An arbiter votes in elections, but cannot store a write.
-        let lacks_copies = cause == OutageCause::NoQuorum(None) && !self.scenario.arbiters.is_empty() && self.scenario.quorums.is_none();
-        if let Some(leader) = summary.leaders.iter().rfind(|leader| lacks_copies && leader.from.0 <= at && leader.until.is_none()) {
-            let sentence = words!("{node} is the leader, but it cannot commit writes, because it reaches too few nodes that store data", node = leader.node);
+        let lacks_copies = cause == OutageCause::NoQuorum(None)
+            && !self.scenario.arbiters.is_empty()
+            && self.scenario.quorums.is_none();
+        if let Some(leader) = summary
+            .leaders
+            .iter()
+            .rfind(|leader| lacks_copies && leader.from.0 <= at && leader.until.is_none())
+        {
+            let sentence = words!(
+                "{node} is the leader, but it cannot commit writes, because it reaches too few nodes that store data",
+                node = leader.node
+            );
             return Some(Statement { sentence, label: words!("leader cannot commit"), at, tone });
         }
+        let cause = if outage.end_event.is_some() { outage.cause() } else { cause };
         let cause = Words::each(|lang| explain::cause(cause, lang));
         let what = match (summary.shards.len(), self.scenario.sites.len()) {
             (2.., _) => words!("writes to one shard stop"),
@@ -187,9 +268,16 @@ impl Run<'_> {
             _ => words!("writes stop"),
         };
         let (label, sentence) = match outage.end_event {
+            None if summary.service == Service::Serving && !summary.is_stuck() => (
+                words!("not yet resumed"),
+                words!("the run ends during a temporary outage, in which {cause}", cause),
+            ),
             None => (words!("writes stop"), words!("{what} because {cause}", what, cause)),
             Some(_) if summary.is_stuck() => (words!("stuck"), clause(&Fact::Stuck(Some(true)))),
-            Some(_) => (words!("outage"), words!("{what} for {ms} ms because {cause}", what, ms = ms(outage.length()), cause)),
+            Some(_) => (
+                words!("outage"),
+                words!("{what} for {ms} ms because {cause}", what, ms = ms(outage.length()), cause),
+            ),
         };
         Some(Statement { sentence, label, at, tone })
     }
@@ -199,7 +287,9 @@ impl Run<'_> {
         let (result, at) = self.summary.result.as_ref()?;
         let sentence = clause(&Fact::Result(Some(result.clone())));
         let (tone, at) = match result {
-            RunResult::Chosen(_) => (GOOD, self.trace.of_kind(Kind::Decide).last().map_or(*at, |(_, last)| last.at())),
+            RunResult::Chosen(_) => {
+                (GOOD, self.cluster.trace().of_kind(Kind::Decide).last().map_or(*at, |(_, last)| last.at()))
+            }
             RunResult::Committed | RunResult::Holders(_) => (GOOD, *at),
             RunResult::Aborted | RunResult::CommittedAndAborted => (PLAIN, *at),
             RunResult::Mean(..) => (PLAIN, self.summary.end),
@@ -213,7 +303,9 @@ impl Run<'_> {
         let sites = self.peak.as_ref()?.sites(&self.scenario.sites, self.scenario.arbiters);
         let (label, available) = match sites.len() {
             0 => return None,
-            count @ 2.. if count == self.scenario.sites.len() => (words!("all sites"), words!("all sites stay available")),
+            count @ 2.. if count == self.scenario.sites.len() => {
+                (words!("all sites"), words!("all sites stay available"))
+            }
             _ => (Words::each(|lang| sites.join(lang.marks().list)), clause(&Fact::AvailableSites(sites))),
         };
         Some(self.say(GOOD, label, self.apart_from_outages(available)))
@@ -231,15 +323,41 @@ impl Run<'_> {
         let mut writes = self.summary.requests.iter().filter(|request| request.is_write());
         let only = writes.next().filter(|_| writes.next().is_none())?;
         let write = Words::each(|lang| explain::request(only, lang));
-        let mut decided = self.trace.of_kind(Kind::Decide).filter_map(|(_, record)| record.decides());
+        let mut decided =
+            self.cluster.trace().of_kind(Kind::Decide).filter_map(|(_, record)| record.decides());
         let is_applied = decided.any(|(_, command)| command == only.operation.command);
         let (tone, label, sentence) = match only.outcome {
-            RequestOutcome::Succeeded if self.summary.detects_loss => (GOOD, words!("write kept"), words!("{write} is acknowledged, and it is not lost", write)),
-            RequestOutcome::Succeeded => (GOOD, words!("acknowledged"), words!("{write} is acknowledged", write)),
-            RequestOutcome::SucceededAfterRetry => (PLAIN, words!("retried"), words!("{write} times out, and succeeds when the client retries it", write)),
+            RequestOutcome::Succeeded if self.summary.detects_loss => {
+                (GOOD, words!("write kept"), words!("{write} is acknowledged, and it is not lost", write))
+            }
+            RequestOutcome::Succeeded => {
+                (GOOD, words!("acknowledged"), words!("{write} is acknowledged", write))
+            }
+            RequestOutcome::SucceededAfterRetry => (
+                PLAIN,
+                words!("retried"),
+                words!("{write} times out, and succeeds when the client retries it", write),
+            ),
             RequestOutcome::Refused => (MILD, words!("rejected"), words!("{write} is rejected", write)),
-            RequestOutcome::TimedOut | RequestOutcome::Open if is_applied => (MILD, words!("applied, no reply"), words!("{write} is applied, but the client gets no acknowledgement", write)),
-            RequestOutcome::TimedOut | RequestOutcome::Open => (MILD, words!("no reply"), words!("{write} is not acknowledged, so the client cannot tell whether it took effect", write)),
+            RequestOutcome::TimedOut | RequestOutcome::Open if is_applied => (
+                MILD,
+                words!("applied, no reply"),
+                words!("{write} is applied, but the client gets no acknowledgement", write),
+            ),
+            RequestOutcome::TimedOut | RequestOutcome::Open => (
+                MILD,
+                words!("no reply"),
+                words!(
+                    "{write} is not acknowledged, so the client cannot tell whether it took effect",
+                    write
+                ),
+            ),
+        };
+        let sentence = match self.summary.downtime() {
+            total if total > Span(0) && tone == GOOD => {
+                words!("{what} (downtime: {ms} ms)", what = sentence, ms = ms(total).max(1))
+            }
+            _ => sentence,
         };
         Some(Statement { sentence, label, at: self.summary.end, tone })
     }
@@ -252,20 +370,53 @@ impl Run<'_> {
             && summary.shards.len() == 1
             && summary.downtime() > Span(0)
         {
-            let sentence = words!("{node} takes over as leader, and writes are unavailable for {ms} ms in total", node = last.node, ms = ms(summary.downtime()).max(1));
+            let sentence = words!(
+                "{node} takes over as leader, and writes are unavailable for {ms} ms in total",
+                node = last.node,
+                ms = ms(summary.downtime()).max(1)
+            );
             let statement = self.say(PLAIN, words!("failover"), sentence);
             return Statement { at: statement.at.max(last.from.0), ..statement };
         }
         if let Some((sentence, at)) = self.occurred(|fact| matches!(fact, Fact::Outage(_))) {
             return Statement { sentence, label: words!("outage"), at, tone: MILD };
         }
-        let failed = self.occurred(|fact| matches!(fact, Fact::Refused(_) | Fact::TimedOut(_)));
+        // A retry during start-up is no failure, and neither is a request that is sent just before the end.
+        let started = summary.leaders.first().map_or(Time(0), |first| first.from.0);
+        let later =
+            summary.requests.iter().filter(|one| one.operation.called > started || one.succeeded().is_none());
+        let slowest = later
+            .clone()
+            .filter_map(|one| Some(one.succeeded()? - one.operation.called))
+            .max()
+            .unwrap_or_default();
+        let is_waiting = later
+            .clone()
+            .any(|one| one.ended().is_none() && summary.end - one.operation.called > Span(2 * slowest.0));
+        let failed = self
+            .occurred(|fact| matches!(fact, Fact::Refused(_) | Fact::TimedOut(_)))
+            .filter(|_| later.clone().any(Request::is_disturbed));
+        let failed = failed.map(|(clause, _)| clause).or_else(|| {
+            is_waiting.then(|| words!("a request is still waiting for a reply when the run ends"))
+        });
         let has_served = summary.requests.iter().any(|request| request.succeeded().is_some());
         match (has_served, failed) {
-            (true, None) => self.say(GOOD, words!("available"), words!("the cluster stays available, and no request fails")),
-            (true, Some((failed, _))) => self.say(PLAIN, words!("available"), words!("the cluster stays available, but {failed}", failed)),
-            (false, Some((failed, _))) => self.say(MILD, words!("requests fail"), failed),
-            (false, None) => self.say(PLAIN, words!("no violation"), words!("no request completes in this run, and no violation is found")),
+            (true, None) => self.say(
+                GOOD,
+                words!("available"),
+                words!("the cluster stays available, and no request fails"),
+            ),
+            (true, Some(failed)) => self.say(
+                PLAIN,
+                words!("available"),
+                words!("the cluster stays available, but {failed}", failed),
+            ),
+            (false, Some(failed)) => self.say(MILD, words!("requests fail"), failed),
+            (false, None) => self.say(
+                PLAIN,
+                words!("no violation"),
+                words!("no request completes in this run, and no violation is found"),
+            ),
         }
     }
 }

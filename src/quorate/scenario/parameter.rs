@@ -68,7 +68,9 @@ impl Parameter {
         // A document has one fault for all nodes of a site.
         let faults = (0..scenario.faults.len()).filter(|index| scenario.together(*index).start == *index);
         for (item, index) in faults.enumerate() {
-            for (field, time) in [("", Self::Fault(index)), (".from", Self::Start(index)), (".until", Self::End(index))] {
+            for (field, time) in
+                [("", Self::Fault(index)), (".from", Self::Start(index)), (".until", Self::End(index))]
+            {
                 all.push((format!("faults[{item}]{field}"), time));
             }
         }

@@ -207,7 +207,9 @@ impl Narrator {
     /// The moment of the first unanswered question between the present stop and the moment on show: the
     /// reader must not see beyond it.
     pub(super) fn barrier(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Moment> {
-        self.next_question(scenario).filter(|stop| self.tale.is_past(stop, run.moment())).map(|stop| stop.moment(run))
+        self.next_question(scenario)
+            .filter(|stop| self.tale.is_past(stop, run.moment()))
+            .map(|stop| stop.moment(run))
     }
 
     /// The first unanswered question from the present stop on.

@@ -148,7 +148,9 @@ impl RangeSearch {
             let Scenario { sites, arbiters, .. } = &self.scenario;
             let peak = sites.first().and_then(|_| Peak::of(run, summary));
             let available = peak.map(|peak| peak.sites(sites, *arbiters));
-            all.extend(available.filter(|some| (1..sites.len()).contains(&some.len())).map(Fact::AvailableSites));
+            all.extend(
+                available.filter(|some| (1..sites.len()).contains(&some.len())).map(Fact::AvailableSites),
+            );
             all.extend(configuration_facts(&summary.configuration));
         }
         let mut kinds: Vec<Fact> = all.iter().filter_map(Fact::kind).collect();

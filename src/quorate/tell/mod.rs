@@ -26,7 +26,9 @@ pub use won::{here, replayed_max, won};
 use crate::model::late::{Functions, Late};
 use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Stuck, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
-use crate::sim::{Cluster, Detail, Fault, FaultKind, Frame, Intervention, Kind, MessageName, Moment, Record, Sieve, Trace};
+use crate::sim::{
+    Cluster, Detail, Fault, FaultKind, Frame, Intervention, Kind, MessageName, Moment, Record, Sieve, Trace,
+};
 use crate::view::{self, Caption};
 use std::collections::BTreeMap;
 
@@ -58,7 +60,8 @@ impl Functions for Later {
         },
         plain: |place, scenario, run, lang| {
             let record = run.trace().records().get(place)?;
-            let text = plain::of_named_client(record, scenario, run, lang).unwrap_or_else(|| plain::sentence(record, run, lang));
+            let text = plain::of_named_client(record, scenario, run, lang)
+                .unwrap_or_else(|| plain::sentence(record, run, lang));
             let plain = |text| Caption { text, ..Caption::default() };
             Some(match scenario.script() {
                 Some(_) => steps::caption(record, run, lang).unwrap_or_else(|| plain(text)),

@@ -101,7 +101,12 @@ pub(super) fn is_plain(outcome: Outcome) -> bool {
 }
 
 /// The sentence for a request or a reply, if its client has a name.
-pub(super) fn of_named_client(record: &Record, scenario: &crate::scenario::Scenario, run: &dyn Cluster, lang: Lang) -> Option<String> {
+pub(super) fn of_named_client(
+    record: &Record,
+    scenario: &crate::scenario::Scenario,
+    run: &dyn Cluster,
+    lang: Lang,
+) -> Option<String> {
     let (me, detail) = (record.node, record.detail());
     let id = |client| scenario.client_name(client).map(|_| format!("c{}", client.0 + 1));
     if let Detail::Call { command, .. } = detail {

@@ -130,7 +130,9 @@ impl<'a> Connectivity<'a> {
 
     /// Whether the links between a node and all of the `others` are cut.
     pub(super) fn is_cut_off(&self, node: NodeId, others: NodeSet) -> bool {
-        others.iter().all(|other| other != node && (self.faults.cuts(node, other) || self.faults.cuts(other, node)))
+        others
+            .iter()
+            .all(|other| other != node && (self.faults.cuts(node, other) || self.faults.cuts(other, node)))
     }
 
     /// What a leader lacks. It only needs the last phase, in which nodes of later epochs take no part.

@@ -148,6 +148,9 @@ fn holdings<'a>(
         for command in one.filter(|_| once) {
             held.shown = true;
             held.requests.insert(command.request);
+            // A script shows the value that it has decided, but not the request.
+            let same = acknowledged(run).filter(|(_, one)| written(one) == command.op.value());
+            held.requests.extend(same.map(|(_, one)| one.command.request));
         }
         // A write in doubt is in its prepared record, and takes effect when the outcome is known.
         held.requests.extend(seen.transactions.iter().map(|open| open.command.request));

@@ -5,7 +5,8 @@ use super::connectivity::Connectivity;
 use crate::model::{NodeSet, Site, Time};
 use crate::sim::{ClientPlan, Cluster, Kind};
 
-/// The last moment at which the most faults are in effect, by when the cluster has had the most time to react to them.
+/// The last moment of a fault, by when the cluster has had the most time to react to it. Of several such moments, it is the
+/// one with a split brain, with clients that are cut off, or else with the most faults in effect.
 pub(crate) struct Peak {
     pub at: Time,
     /// The servers that reach a node of each shard that could acknowledge a write.
@@ -14,23 +15,49 @@ pub(crate) struct Peak {
     pub rivals: NodeSet,
     /// Whether some servers are served, but every client is located at a node that reaches none of them.
     pub are_clients_cut_off: bool,
+    /// The servers that are served at the last moment of each fault.
+    during_faults: Vec<NodeSet>,
 }
 
 impl Peak {
     /// Returns `None` if the run has no faults.
     pub fn of(run: &dyn Cluster, summary: &RunSummary) -> Option<Self> {
         let faults = &summary.impairments;
-        let ends = faults.iter().map(|fault| fault.until.map_or(summary.end, |until| Time(until.0.saturating_sub(1)).min(summary.end)));
-        let at = ends.max_by_key(|at| (faults.iter().filter(|fault| fault.overlaps(*at, *at)).count(), *at))?;
+        let ends = faults.iter().map(|fault| {
+            fault.until.map_or(summary.end, |until| Time(until.0.saturating_sub(1)).min(summary.end))
+        });
+        let mut ends: Vec<Time> = ends.collect();
+        ends.dedup();
+        let all: Vec<Self> = ends.into_iter().map(|at| Self::at(at, run, summary)).collect();
+        let during_faults = all.iter().map(|one| one.served).collect();
+        let count = |at: Time| faults.iter().filter(|fault| fault.overlaps(at, at)).count();
+        let worst = all
+            .into_iter()
+            .max_by_key(|one| (one.rivals.len(), one.are_clients_cut_off, count(one.at), one.at))?;
+        Some(Self { during_faults, ..worst })
+    }
+
+    fn at(at: Time, run: &dyn Cluster, summary: &RunSummary) -> Self {
         let (trace, has_leader) = (run.trace(), !summary.leaders.is_empty());
         let mut state = Connectivity::new(run, has_leader);
-        for index in trace.select(0..trace.after(at), &[Kind::Fault, Kind::Crash, Kind::Boot, Kind::Role], &[]) {
+        for index in
+            trace.select(0..trace.after(at), &[Kind::Fault, Kind::Crash, Kind::Boot, Kind::Role], &[])
+        {
             state.apply(&trace.records()[index]);
         }
-        run.write_paths().iter().take_while(|change| change.at <= at).for_each(|change| state.set_path(change));
+        run.write_paths()
+            .iter()
+            .take_while(|change| change.at <= at)
+            .for_each(|change| state.set_path(change));
         let writers = state.writers();
         let served = NodeSet::full(run.rule().nodes());
-        let mut peak = Self { at, served, rivals: NodeSet::EMPTY, are_clients_cut_off: false };
+        let mut peak = Self {
+            at,
+            served,
+            rivals: NodeSet::EMPTY,
+            are_clients_cut_off: false,
+            during_faults: Vec::new(),
+        };
         for shard in &summary.shards {
             let own = writers.iter().filter(|(node, _)| shard.contains(*node));
             peak.served = peak.served.and(own.clone().fold(NodeSet::EMPTY, |all, (_, reach)| all.or(*reach)));
@@ -39,18 +66,23 @@ impl Peak {
             }
         }
         let clients = &run.plan().clients;
-        let is_cut_off = |client: &ClientPlan| client.local && client.target.is_some_and(|home| state.is_cut_off(home, peak.served));
-        peak.are_clients_cut_off = !peak.served.is_empty() && !clients.is_empty() && clients.iter().all(is_cut_off);
+        let is_cut_off = |client: &ClientPlan| {
+            client.local && client.target.is_some_and(|home| state.is_cut_off(home, peak.served))
+        };
+        peak.are_clients_cut_off =
+            !peak.served.is_empty() && !clients.is_empty() && clients.iter().all(is_cut_off);
         // Requests that keep failing show an outage, unless they cannot reach the servers that work.
         if !peak.are_clients_cut_off && summary.outages.iter().any(|outage| outage.covers(at)) {
             peak.served = NodeSet::EMPTY;
         }
-        Some(peak)
+        peak
     }
 
-    /// The names of the sites that have a node that is served. An arbiter does not count, because it stores no data.
+    /// The names of the sites that are served during every fault. An arbiter does not count, because it stores no data.
     pub fn sites(&self, sites: &[Site], arbiters: NodeSet) -> Vec<String> {
-        let served = sites.iter().filter(|site| !site.nodes.and(self.served).minus(arbiters).is_empty());
+        let served = sites.iter().filter(|site| {
+            self.during_faults.iter().all(|served| !site.nodes.and(*served).minus(arbiters).is_empty())
+        });
         served.map(|site| site.name.clone()).collect()
     }
 }

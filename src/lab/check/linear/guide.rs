@@ -34,7 +34,9 @@ impl Search {
     pub(super) fn search(&mut self, spent: &mut Spent) -> Found {
         match self {
             Self::Part(part) => part.search(spent),
-            Self::Pairs(pairs) => (COLLECTIONS.get().expect("the table that made the pairs").search)(pairs, spent),
+            Self::Pairs(pairs) => {
+                (COLLECTIONS.get().expect("the table that made the pairs").search)(pairs, spent)
+            }
         }
     }
 

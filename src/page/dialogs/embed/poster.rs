@@ -43,9 +43,8 @@ fn draw(
     let picture = Picture { show: opening.show, theme: Theme::Auto, lang, width: WIDTH, has_ground: true };
     let statement = figure.map(|figure| figure.statement(scenario, run));
     let sentence = statement.as_ref().map_or(&scenario.title, |statement| &statement.sentence).get(lang);
-    let svg = match figure.zip(statement.as_ref()) { Some((figure, statement)) => {
-            picture.figure(scenario, run, statement.at, figure, sentence)
-        }
+    let svg = match figure.zip(statement.as_ref()) {
+        Some((figure, statement)) => picture.figure(scenario, run, statement.at, figure, sentence),
         None => picture.poster(scenario, run, None, opening.view),
     };
     let alt = if sentence.is_empty() { scenario.spec().name.get(lang) } else { sentence };

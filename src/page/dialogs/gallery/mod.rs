@@ -125,8 +125,11 @@ fn start(props: &GalleryProps) -> Html {
     let is_begun = |it: &&Scenario| storage::goals_reached(&it.id) > 0 && !first.contains(it);
     let begun: Vec<&Scenario> = gallery().iter().map(|(_, scenario)| scenario).filter(is_begun).collect();
     let begun = (!begun.is_empty()).then(|| shelf(words::PATH_BEGUN.get(lang), cards(&begun)));
-    let essay = book::essay("", lang).map(|link| html! { <p class="hint">{ words::ESSAY_LEAD.get(lang) }{ " " }{ link }</p> });
-    std::iter::once(shelf(words::PATH_START.get(lang), html! { <>{ essay }{ cards(&first) }</> })).chain(begun).collect()
+    let essay = book::essay("", lang)
+        .map(|link| html! { <p class="hint">{ words::ESSAY_LEAD.get(lang) }{ " " }{ link }</p> });
+    std::iter::once(shelf(words::PATH_START.get(lang), html! { <>{ essay }{ cards(&first) }</> }))
+        .chain(begun)
+        .collect()
 }
 
 /// Says why a story comes first in the search for a real system, and where to read what differs.

@@ -395,7 +395,9 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
             let mut told = told.borrow_mut();
             host.read(|session| {
                 told.tell(&host, session, lang, &update);
-                if !asked.is_figure { told.want(asked, session.scenario().instances()); }
+                if !asked.is_figure {
+                    told.want(asked, session.scenario().instances());
+                }
             });
         });
     }

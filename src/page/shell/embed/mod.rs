@@ -94,7 +94,11 @@ fn mistyped(lang: Lang) -> Option<String> {
             &[&Mode::ALL.map(Mode::name), views.as_slice()].concat(),
         ),
         ("view", query.get("view"), &views),
-        ("controls", query.get("controls").filter(|_| !query.has("vary")), &Controls::ALL.map(Controls::name)),
+        (
+            "controls",
+            query.get("controls").filter(|_| !query.has("vary")),
+            &Controls::ALL.map(Controls::name),
+        ),
         ("theme", query.get("theme"), &["auto", "light", "dark"]),
         ("keys", query.get("keys"), &["run", "host"]),
         ("lang", query.get("lang"), Lang::CODES),
@@ -125,7 +129,8 @@ async fn named(page: &Page) -> Result<Begun, String> {
         return Ok(restricted(page, opened));
     }
     let at = field(&dom::fragment(), "t").map(|_| opened.session.wanted());
-    let first = crate::figure::open(page, opened.session.scenario(), at).map_err(|why| why.get(lang).to_owned())?;
+    let first =
+        crate::figure::open(page, opened.session.scenario(), at).map_err(|why| why.get(lang).to_owned())?;
     let mut opened = opening::without_original((first, at));
     opened.session.allow(Vec::new());
     Ok(Begun::new(page.clone(), opened))

@@ -122,7 +122,9 @@ impl Canvas<'_> {
                     "outage: {cause}",
                     cause = self.host.named(&explain::cause(cause, self.lang))
                 );
-                let texts = std::iter::once(whole).chain(cause_labels(cause, self.lang).iter().map(|label| self.host.named(label))).collect();
+                let texts = std::iter::once(whole)
+                    .chain(cause_labels(cause, self.lang).iter().map(|label| self.host.named(label)))
+                    .collect();
                 Some(Bar {
                     from,
                     until,

@@ -162,7 +162,11 @@ impl Canvas<'_> {
                 .filter(|value| value.len() < 3);
             let letter = value.unwrap_or_else(|| if request.is_write() { "" } else { "R" }.to_owned());
             let shapes = [look.outline((x, y), radius), Shape::words("request-value", (x, y - 0.5), letter)];
-            titled(class, self.host.named(&describe(request, look, lang)), shapes.into_iter().chain(note).collect())
+            titled(
+                class,
+                self.host.named(&describe(request, look, lang)),
+                shapes.into_iter().chain(note).collect(),
+            )
         }));
         let none = all.is_empty().then(|| said!(lang, "no requests"));
         shapes.extend(none.clone().map(|none| Shape::words("row-note", (self.lanes.left + 5.0, y), none)));

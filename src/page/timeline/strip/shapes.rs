@@ -15,8 +15,15 @@ pub(crate) fn paint_order(tone: &str) -> u64 {
 }
 
 /// A range between two positions, with the first of its `texts` that fits.
-pub(crate) fn range_shape((left, right): (f64, f64), tone: &str, texts: Vec<String>, description: &str, scale: f64) -> Shape {
-    let text = texts.into_iter().find(|text| label_room(text, scale) - 10.0 <= right - left).unwrap_or_default();
+pub(crate) fn range_shape(
+    (left, right): (f64, f64),
+    tone: &str,
+    texts: Vec<String>,
+    description: &str,
+    scale: f64,
+) -> Shape {
+    let text =
+        texts.into_iter().find(|text| label_room(text, scale) - 10.0 <= right - left).unwrap_or_default();
     let title = Shape { text: description.to_owned(), ..Shape::new("title", "") };
     let text = Shape::words("", (left.midpoint(right), BAND * scale / 2.0), text);
     Shape::group(format!("range {tone}"), vec![title, rectangle("", Some((left, right)), scale), text])
@@ -29,5 +36,11 @@ pub(crate) fn frame_shape(extent: Option<(f64, f64)>, scale: f64) -> Shape {
 
 fn rectangle(class: &'static str, extent: Option<(f64, f64)>, scale: f64) -> Shape {
     let (x, width) = extent.map_or((0.0, 0.0), |(left, right)| (left, (right - left - 1.0).max(WIDTH_LEAST)));
-    Shape::new("rect", class).at([("x", x), ("y", 1.0), ("width", width), ("height", BAND * scale - 2.0), ("rx", 2.0)])
+    Shape::new("rect", class).at([
+        ("x", x),
+        ("y", 1.0),
+        ("width", width),
+        ("height", BAND * scale - 2.0),
+        ("rx", 2.0),
+    ])
 }

@@ -29,8 +29,8 @@ use crate::scenario::beside::{Second, plain_second};
 use crate::scenario::claims::claim::CLAIMS;
 use crate::scenario::series::Sweep;
 use crate::scenario::story::anchor::{self, Anchor};
-use crate::scenario::story::told::Told;
 use crate::scenario::story::handout::HandoutForm;
+use crate::scenario::story::told::Told;
 use crate::scenario::story::{Story, stagings};
 use crate::scenario::{
     Beside, CHANGES_MAX, CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, ID_MAX, INTERVENTIONS_MAX, LINK_MAX,

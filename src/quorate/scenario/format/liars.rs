@@ -113,8 +113,11 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
         ))));
     }
     let name = place.word().strip_suffix(PRIMES)?;
-    let is_named =
-        |node: &&NodeId| [super::names::written(**node, run), super::names::reference(**node, run)].iter().any(|own| own == name);
+    let is_named = |node: &&NodeId| {
+        [super::names::written(**node, run), super::names::reference(**node, run)]
+            .iter()
+            .any(|own| own == name)
+    };
     let twin = run.twins.iter().find(is_named).and_then(|node| run.twin(*node));
     Some(twin.ok_or_else(|| place.refuse(words!("a node, or the twin of a node in `liars`"))))
 }

@@ -294,7 +294,11 @@ fn write(quorums: &Quorums, run: &Scenario) -> Json {
                 let was_dual = place > 0 && phase.is_some_and(|phase| run.as_written.duals >> phase & 1 == 1);
                 out.put(
                     *id,
-                    if was_dual && *rule == own[0].1.dual() { DUAL.to_owned() } else { super::names::with_references(&rule.to_string(), run) },
+                    if was_dual && *rule == own[0].1.dual() {
+                        DUAL.to_owned()
+                    } else {
+                        super::names::with_references(&rule.to_string(), run)
+                    },
                 );
             }
         }
