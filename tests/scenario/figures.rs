@@ -140,6 +140,11 @@ fn a_sentence_does_not_leave_out_what_would_make_it_misleading() {
         r#"{sites}, "faults": [{{"crash": "B", "from": 200, "until": 700}}, {{"crash": "C", "from": 1200}}]"#
     );
     for (fields, view, expected) in [
+        (
+            r#""arbiters": ["S3"], "faults": [{"crash": "S2", "from": 300, "until": 600}]"#,
+            View::Scene,
+            "Writes stop for",
+        ),
         (in_turn.as_str(), View::Scene, "A stays available"),
         (
             r#""faults": [{"crash": "S1", "from": 1950}]"#,

@@ -108,11 +108,12 @@ impl State {
     }
 
     pub(super) fn stop_at_moment(&self, host: &Host, session: &Session) {
-        // A caption at that very moment gets its reading time first.
-        if let Some(at) = self
-            .reached(session)
-            .filter(|at| session.frame().at > *at && (session.playback().playing || self.was_playing.get()))
-        {
+        // A caption at that very moment gets its reading time first. At its end, a run pauses by itself.
+        if let Some(at) = self.reached(session).filter(|at| {
+            session.frame().at > *at
+                && (session.playback().playing
+                    || self.was_playing.get() && session.frame().at >= session.run().end())
+        }) {
             host.act(Action::Pause);
             host.act(Action::SeekPast(at));
         }

@@ -53,7 +53,10 @@ impl Statement {
         };
         // Without faults, a violation by disjoint quorums is a matter of luck, and the rule is the subject.
         let found = run.hazard().filter(|_| is_about_quorums && run.peak.is_none());
-        let found = found.or_else(|| run.failure()).or_else(of_quorums).or_else(|| run.stoppage());
+        let found = found
+            .or_else(|| run.failure())
+            .or_else(of_quorums)
+            .or_else(|| run.stoppage().map(|found| if is_fine { run.with_hazard(found) } else { found }));
         let found = found.unwrap_or_else(|| {
             run.with_hazard(
                 run.result()
@@ -151,7 +154,7 @@ impl Run<'_> {
                 words!("a quorum is {needed} of {total} votes, so {effect}", needed, total, effect)
             }
             None if !self.scenario.arbiters.is_empty() => {
-                words!("arbiters cannot store writes, so {effect}", effect)
+                words!("{effect} (arbiters vote, but do not store writes)", effect)
             }
             None if count == 0 => words!("the quorums overlap, but {effect}", effect),
             None => words!("the quorums overlap, and {effect}", effect),
@@ -170,7 +173,8 @@ impl Run<'_> {
             {
                 return false;
             }
-            if change.path.is_server && scenario.priorities.get(change.node.index()) != Some(&0) {
+            let may_lead = self.summary.leaders.is_empty() || change.rule.voters().contains(change.node);
+            if change.path.is_server && may_lead && scenario.priorities.get(change.node.index()) != Some(&0) {
                 servers = servers.or(NodeSet::only(change.node));
             }
         }
@@ -246,7 +250,8 @@ impl Run<'_> {
         };
         let (.., cause) = outage.joined_periods().into_iter().rfind(|(from, ..)| *from <= at)?;
         // An arbiter votes in elections, but cannot store a write.
-        let lacks_copies = cause == OutageCause::NoQuorum(None)
+        let lacks_copies = outage.end_event.is_none()
+            && cause == OutageCause::NoQuorum(None)
             && !self.scenario.arbiters.is_empty()
             && self.scenario.quorums.is_none();
         if let Some(leader) = summary

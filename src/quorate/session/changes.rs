@@ -283,7 +283,9 @@ impl Session {
         self.recompute(false);
     }
 
-    pub(super) fn open(&mut self, scenario: Scenario, at: Option<Time>) {
+    /// Performs [`Action::Open`](super::Action::Open), without the code of the other actions.
+    #[doc(hidden)]
+    pub fn open(&mut self, scenario: Scenario, at: Option<Time>) {
         let tried = self.recorded().map(|beat| (beat, Rc::clone(&self.scenario)));
         self.stop_recording();
         self.remember();

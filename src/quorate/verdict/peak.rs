@@ -13,7 +13,7 @@ pub(crate) struct Peak {
     pub served: NodeSet,
     /// The leaders of one shard that could all acknowledge a write; empty unless there are several.
     pub rivals: NodeSet,
-    /// Whether some servers are served, but every client is located at a node that reaches none of them.
+    /// Whether some servers are served, but requests fail, and every client is located at a node that reaches none of them.
     pub are_clients_cut_off: bool,
     /// The servers that are served at the last moment of each fault.
     during_faults: Vec<NodeSet>,
@@ -28,7 +28,10 @@ impl Peak {
         });
         let mut ends: Vec<Time> = ends.collect();
         ends.dedup();
-        let all: Vec<Self> = ends.into_iter().map(|at| Self::at(at, run, summary)).collect();
+        let mut all: Vec<Self> = ends.into_iter().map(|at| Self::at(at, run, summary)).collect();
+        // An outage for everyone matters more than clients that are cut off at another time.
+        let is_always_served = all.iter().all(|one| !one.served.is_empty());
+        all.iter_mut().for_each(|one| one.are_clients_cut_off &= is_always_served);
         let during_faults = all.iter().map(|one| one.served).collect();
         let count = |at: Time| faults.iter().filter(|fault| fault.overlaps(at, at)).count();
         let worst = all
@@ -69,8 +72,15 @@ impl Peak {
         let is_cut_off = |client: &ClientPlan| {
             client.local && client.target.is_some_and(|home| state.is_cut_off(home, peak.served))
         };
+        let since =
+            summary.impairments.iter().filter(|fault| fault.overlaps(at, at)).map(|fault| fault.from).min();
+        let has_noticed = summary.requests.iter().any(|one| {
+            one.is_disturbed()
+                && one.operation.called <= at
+                && one.ended().is_none_or(|end| Some(end) >= since)
+        });
         peak.are_clients_cut_off =
-            !peak.served.is_empty() && !clients.is_empty() && clients.iter().all(is_cut_off);
+            has_noticed && !peak.served.is_empty() && !clients.is_empty() && clients.iter().all(is_cut_off);
         // Requests that keep failing show an outage, unless they cannot reach the servers that work.
         if !peak.are_clients_cut_off && summary.outages.iter().any(|outage| outage.covers(at)) {
             peak.served = NodeSet::EMPTY;

@@ -15,7 +15,7 @@ use crate::shell::review;
 use crate::words;
 use quorate::model::late::{Functions, Late};
 use quorate::scenario::Scenario;
-use quorate::session::{Intent, Session};
+use quorate::session::{Action, Intent, Session};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
@@ -78,13 +78,13 @@ pub(super) fn fill() {
 /// The functions for the panels of a figure, which cannot be edited.
 const READ_ONLY: Hosted = Hosted {
     change: |_, session, intent| {
-        if let Intent::Act(action) = intent {
-            session.apply(action);
+        if let Intent::Act(Action::Open(scenario, at)) = intent {
+            session.open(*scenario, at);
         }
     },
-    pins: crate::timeline::pins::pins,
+    pins: |_| Html::default(),
     outcomes: crate::timeline::outcomes::outcomes,
-    caption: quorate::view::caption,
+    caption: |_, _, _, _| Default::default(),
     part: |_, _| {},
     answer: |_, _| Html::default(),
     changes: |_| Html::default(),
