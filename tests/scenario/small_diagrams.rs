@@ -89,8 +89,13 @@ fn each_side_counts_its_votes_only_if_votes_decide() {
     let document = json!({"weights": [2, 1, 1, 1], "sites": {"East": ["S1", "S2"], "West": ["S3", "S4"]},
         "faults": [{"partition": [["West"]], "from": 500}]});
     for protocol in ["raft", "dynamic-voting"] {
-        let wanted = ["2 votes", "3 of the 3 votes needed", "2 of the 3 votes needed"];
+        let wanted = ["3 votes, 3 needed", "2 votes, 3 needed"];
         assert_says(&read(protocol, document.clone()), |_| (), &wanted, &[]);
+        draw(
+            &read(protocol, document.clone()),
+            |_| (),
+            |_, _, texts| assert!(texts.iter().any(|text| text == "2 votes")),
+        );
     }
     assert_says(&read("primary-backup", document), |_| (), &[], &["needed", "quorum"]);
 }
@@ -105,6 +110,12 @@ fn a_figure_of_quorums_shows_who_may_crash_or_the_overlap() {
         let overlap = |sight: &mut Sight| (sight.view, sight.shows_overlap) = (View::Quorums, true);
         assert_says(&scenario, overlap, &[&size, "in both"], &["may crash"]);
     }
+    assert_says(
+        &read("raft", json!({"weights": [4, 1, 1, 1, 1]})),
+        quorums,
+        &["if it crashes", "4 votes, 5 needed"],
+        &["may crash"],
+    );
     assert_says(&read("raft", json!({"nodes": 2})), quorums, &["must stay up"], &["may crash"]);
     let low = read("raft", json!({"thresholds": {"elect": 2, "commit": 2}}));
     assert_says(&low, quorums, &["no overlap"], &["may crash"]);
@@ -141,7 +152,7 @@ fn long_names_and_values_stay_whole() {
 #[test]
 fn the_side_that_wins_a_tie_needs_only_half_of_the_votes() {
     let mut document = json!({"nodes": 4, "faults": [{"partition": [["S3", "S4"]], "from": 500}]});
-    let (wins, loses) = ("2 of the 2 votes needed", "2 of the 3 votes needed");
+    let (wins, loses) = ("2 votes, 2 needed", "2 votes, 3 needed");
     assert_says(&read("dynamic-voting", document.clone()), |_| (), &[loses], &[wins]);
     document["settings"] = json!({"tie-breaker": true});
     assert_says(&read("dynamic-voting", document), |_| (), &[wins, loses], &[]);
@@ -155,4 +166,46 @@ fn an_empty_entry_has_no_quorum_and_a_weight_change_stays_whole() {
     let change =
         json!({"nodes": 3, "clients": [{"limit": 2}], "changes": [{"at": 700, "weights": [2, 1, 1]}]});
     assert_says(&read("raft", change), |_| (), &["weights"], &["…"]);
+}
+
+#[test]
+fn paxos_cards_show_whole_values_and_labels_without_ballots() {
+    let write = |node, value, at| json!({"propose": node, "write": {"value": value}, "at": at});
+    for at in [15, 45, 80, 1_800] {
+        let document = json!({"weights": [0, 0, 1, 1, 1], "settings": {"proposers": 2}, "clients": [],
+            "network": {"delay": 10}, "by_hand": [write("S1", "Wednesday", 10), write("S2", "Thursday", at)]});
+        let scenario = read("paxos", document);
+        assert_says(
+            &scenario,
+            |_| (),
+            &["wants Wednesday", "wants Thursday", "learned"],
+            &["…", "·", "promi"],
+        );
+        draw(
+            &scenario,
+            |_| (),
+            |_, _, texts| assert!(texts.iter().filter(|text| *text == "accepted").count() >= 3),
+        );
+    }
+}
+
+#[test]
+fn a_figure_has_no_terms_and_no_leader_of_a_component() {
+    let raft = read("raft", json!({"nodes": 3, "clients": [{"limit": 1, "reads": 0}]}));
+    assert_says(&raft, |_| (), &["stored"], &["term"]);
+    let split = read("dynamic-voting", json!({"nodes": 3, "faults": [{"partition": [["S3"]], "from": 500}]}));
+    assert_says(&split, |_| (), &["member", "1 vote, 2 needed"], &["leader"]);
+}
+
+#[test]
+fn a_request_has_no_arrow_after_its_node_has_crashed() {
+    for (crashed, has_arrow) in [(["S1", "S2"], false), (["S2", "S3"], true)] {
+        let document = json!({"nodes": 3, "leader": "S1", "network": {"delay": 10},
+            "clients": [{"start": 1_400, "limit": 1, "reads": 0, "target": "S1", "retry": 2_000}],
+            "faults": crashed.map(|node| json!({"crash": node, "from": 1_405}))});
+        let wide = |sight: &mut Sight| sight.size = (900.0, 280.0);
+        draw(&read("raft", document), wide, |_, _, texts| {
+            assert_eq!(texts.iter().any(|text| text == "write a"), has_arrow)
+        });
+    }
 }

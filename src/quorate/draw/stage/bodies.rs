@@ -294,15 +294,17 @@ impl Sheet<'_> {
     }
 
     /// A row: its label at the left, and its chips at the right. Both shrink if they would meet, and then the label is
-    /// cut.
+    /// cut, or in a figure left out.
     pub(super) fn line(&self, line: &Line, row: &Rect) -> Vec<Shape> {
         let font = self.places.sizes.font - 0.5;
         let mut line = line.clone();
         line.tags.iter_mut().for_each(|tag| tag.text = abridged(&tag.text, LEGIBLE, row.w - 1.5));
         let room = row.w - chips_width(&line.tags, LEGIBLE).max(10.0);
         let first = line.label.split(' ').next().unwrap_or_default();
-        let cut =
-            first.char_indices().filter(|(end, _)| *end >= 3).map(|(end, _)| format!("{}.", &first[..end]));
+        let cut = first
+            .char_indices()
+            .filter(|(end, _)| *end >= 3 && !self.scene.is_figure)
+            .map(|(end, _)| format!("{}.", &first[..end]));
         let mut labels =
             cut.chain([first, line.label.as_str()].map(str::to_owned)).filter(|label| has_room(label, room));
         let Some(label) = &labels.next_back().filter(|label| !label.is_empty()) else {

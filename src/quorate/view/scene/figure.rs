@@ -22,8 +22,11 @@ pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
     simplify_nodes(words, frame, scene);
     count_votes(words, frame, scene);
     if words.layout.chosen.is_some() && scene.groups.len() > 1 {
-        simplify_proposers(words, frame, scene);
+        simplify_proposers(words, scene);
+        simplify_acceptors(scene);
     }
+    drop_epochs(words, scene);
+    drop_received_requests(words, frame, scene);
     if let Aside::Logs(table) = &mut scene.aside
         && !table.is_given
     {
@@ -35,8 +38,8 @@ pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
     add_tails(words, frame, scene);
 }
 
-/// Proposers take the place of their clients. Each keeps the value that it was asked for, and its last row.
-fn simplify_proposers(words: &Wording, frame: &Frame, scene: &mut Scene) {
+/// Proposers take the place of their clients. Each keeps the value that it is asked for, even later, and its last row.
+fn simplify_proposers(words: &Wording, scene: &mut Scene) {
     let trace = words.run.trace();
     scene.clients.clear();
     for node in scene.groups[0].group.nodes.iter() {
@@ -44,16 +47,56 @@ fn simplify_proposers(words: &Wording, frame: &Frame, scene: &mut Scene) {
         if lines.len() > 2 {
             lines.drain(1..lines.len() - 1);
         }
-        let call = trace.first(
-            0..trace.records_until(frame.event),
-            &Sieve::of(&[Kind::Call]).at(node),
-            &mut |_, _| true,
-        );
+        let call = trace.first(0..usize::MAX, &Sieve::of(&[Kind::Call]).at(node), &mut |_, _| true);
         if let Some(Detail::Call { command, .. }) = call.map(|place| trace.records()[place].detail())
             && let Some(line) = lines.first_mut().filter(|line| line.tags.is_empty())
         {
             line.tags.extend(command.op.value().map(|value| words.tag(&Chip::of(value).pending())));
         }
+    }
+}
+
+/// An acceptor shows the value that it has accepted, without its ballot, or else its promise. The label moves to the
+/// head of the card, which leaves the whole row to the value.
+fn simplify_acceptors(scene: &mut Scene) {
+    for node in scene.groups[1].group.nodes.iter() {
+        let actor = &mut scene.actors[node.index()];
+        let shown = actor.lines.iter().rfind(|line| !line.tags.is_empty()).or(actor.lines.last());
+        let Some(mut line) = shown.cloned() else { continue };
+        for tag in &mut line.tags {
+            if let Some((_, value)) = tag.text.split_once(" · ") {
+                tag.text = value.to_owned();
+            }
+        }
+        if actor.health == Health::Up && !line.tags.is_empty() {
+            actor.role = Some(std::mem::take(&mut line.label));
+        }
+        actor.lines = vec![line];
+    }
+}
+
+/// Leaves out the epochs of quorums, unless two quorums conflict.
+fn drop_epochs(words: &Wording, scene: &mut Scene) {
+    let name = words.layout.epoch.unwrap_or(words.spec.epoch.name).get(words.lang);
+    let start = format!("{}{name} ", words.lang.marks().comma);
+    if scene.quorums.gap.is_none() && !scene.quorums.is_double {
+        for quorum in &mut scene.quorums.shown {
+            quorum.detail.truncate(quorum.detail.rfind(&start).unwrap_or(usize::MAX));
+        }
+    }
+}
+
+/// Leaves out the arrow of a request whose node has crashed since, because it would seem not to have arrived.
+fn drop_received_requests(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    let trace = words.run.trace();
+    for client in &mut scene.clients {
+        client.last.take_if(|last| {
+            let (past, crashes) =
+                (0..trace.records_until(frame.event), Sieve::of(&[Kind::Crash]).at(last.node));
+            !last.is_answer
+                && !last.is_lost
+                && trace.last(past, &crashes, &mut |_, crash| crash.at() > last.at).is_some()
+        });
     }
 }
 
@@ -74,6 +117,14 @@ fn simplify_nodes(words: &Wording, frame: &Frame, scene: &mut Scene) {
             |role: &String| role != names::role(words.spec, node, words.lang) && !arbiters.contains(node.id);
         actor.role = actor.role.take().or(full.role.filter(is_named));
         actor.has_pips = false;
+        // All members of a primary component take writes, so its leader is shown as one of them.
+        if has_components && actor.leads {
+            (actor.leads, actor.is_crowned) = (false, false);
+            if actor.health == Health::Up {
+                let member = words.spec.roles.iter().find(|role| role.rank == actor.rank);
+                actor.role = member.map(|role| words.names.apply(role.name.get(words.lang)));
+            }
+        }
         if is_weighted && actor.votes.is_none() {
             actor.votes = Some(said!(words.lang, "{votes} votes", votes = actor.weight));
         }
@@ -110,10 +161,7 @@ fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
             _ => return None,
         };
         let (lang, (votes, needed)) = (words.lang, rule.count(0, nodes.and(up)));
-        let text = match votes > needed || needed.0 == 1 {
-            true => said!(lang, "{votes} votes, {needed} needed", votes, needed),
-            false => said!(lang, "{votes} of the {needed} votes needed", votes, needed),
-        };
+        let text = said!(lang, "{votes} votes, {needed} needed", votes, needed);
         (!rule.voters().and(nodes).is_empty()).then_some((text, votes >= needed))
     };
     for side in &mut scene.sides {
