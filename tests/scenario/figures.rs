@@ -38,7 +38,7 @@ fn the_figures_of_the_book_have_the_outcomes_that_it_describes() {
         ("quorums/heavy-node", "weights[0]=1..6", "1 tolerates 2; 2 tolerates 1; 4 tolerates 0"),
         ("quorums/read-write", "thresholds.read=1..5", "1 no overlap; 2 tolerates 1; 5 tolerates 0"),
         ("quorums/byzantine", "nodes=3..7", "3 tolerates 0; 4 tolerates 1; 7 tolerates 2"),
-        ("quorums/duel", "settings.backoff=false,true", "false writes stop; true “b” is chosen"),
+        ("quorums/duel", "settings.backoff=false,true", "false writes stop; true “b”"),
         (
             "figures/sentinel",
             "settings.min-replicas-to-write=0..2",
@@ -46,7 +46,7 @@ fn the_figures_of_the_book_have_the_outcomes_that_it_describes() {
         ),
         ("figures/galera", "weights[0]=0..3", "0 Paris; 1 writes stop; 2 Frankfurt"),
         ("figures/psa", "weights[2]=0,1", "0 writes stop; 1 primary cannot commit"),
-        ("figures/paxos", "by_hand[1].at=15,35", "15 “sushi” is chosen; 35 “pizza” is chosen"),
+        ("figures/paxos", "by_hand[1].at=15,35", "15 “sushi”; 35 “pizza”"),
     ] {
         let figure = Figure::new(&of_book(name), vary, View::Scene).expect(name);
         let control = figure.control().expect("a control");
@@ -167,4 +167,12 @@ fn a_sentence_does_not_leave_out_what_would_make_it_misleading() {
 fn a_value_that_a_script_has_decided_is_not_lost() {
     let run = Run::of(find("script/weighted-vote-solved").expect("an exercise")).cluster;
     assert_eq!(Outcome::of(&*run), Outcome::Fine);
+}
+
+#[test]
+fn nodes_beyond_the_names_are_warned_of() {
+    let named = from_json(r#"{"version": 1, "protocol": "raft", "nodes": 2, "names": ["east", "west"]}"#)
+        .expect("a scenario");
+    let warns = |vary| Figure::new(&named, vary, View::Scene).expect(vary).warning().is_some();
+    assert_eq!(["nodes=1..2", "nodes=1..3"].map(warns), [false, true]);
 }

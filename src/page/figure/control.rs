@@ -9,6 +9,7 @@ use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use crate::timeline::strip;
 use crate::timeline::strip::shapes::{BAND, frame_shape, paint_order, range_shape};
+use quorate::draw::{Shape, label_room};
 use quorate::figure::{BarRange, BarSearch, Control, Field};
 use quorate::model::{Lang, said};
 use quorate::scenario::Scenario;
@@ -28,7 +29,7 @@ pub(super) fn label(host: &Host, control: &Control, scenario: &Scenario, lang: L
             strip::name(host, parameter, scenario, lang).trim_end_matches(" =").to_owned()
         }
         Field::Nodes => said!(lang, "Nodes"),
-        Field::ActionTime => said!(lang, "Time"),
+        Field::ActionTime => said!(lang, "Time of the action"),
     })
 }
 
@@ -79,13 +80,14 @@ pub(super) fn Slider(SliderProps { panel, state: ByAddress(state), ranges }: &Sl
     let mut order = Vec::from_iter(0..all.len());
     order.sort_by_cached_key(|index| paint_order(all[*index].tone));
     let shape = |range: &BarRange| {
-        range_shape(
-            extent(range),
-            range.tone,
-            vec![described(range), range.label.get(lang).to_owned(), values(range)],
-            "",
-            SCALE,
-        )
+        let ((left, right), label, values) = (extent(range), range.label.get(lang), values(range));
+        // Where “tolerates 2” does not fit, its number does.
+        let numbers: Vec<&str> = label.split(' ').filter(|word| word.parse::<u8>().is_ok()).collect();
+        let short = if let [number] = numbers[..] { number } else { "" };
+        let band =
+            range_shape((left, right), range.tone, vec![label.to_owned(), short.to_owned()], "", SCALE);
+        let values = if label_room(&values, 1.0) - 10.0 <= right - left { values } else { String::new() };
+        Shape::group("", vec![band, Shape::words("figure-values", (left.midpoint(right), -6.0), values)])
     };
     let mut shapes: Vec<_> = order.into_iter().map(|index| shape(&all[index])).collect();
     shapes.push(match ranges {

@@ -38,6 +38,9 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
     {
         let state = Rc::clone(&state);
         use_effect_with(host.clone(), move |host| {
+            if let Some(warning) = state.figure.warning() {
+                host.complain(warning.get(lang).to_owned());
+            }
             let own = host.clone();
             let guard = host.on_paint(Rc::new(move |session: &Session| state.stop_at_moment(&own, session)));
             move || drop(guard)
@@ -45,7 +48,9 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
     }
     let statement = state.statement(&host);
     let (scenario, at, is_playing, caption) = host.read(|session| {
-        let told = session.telling(lang).filter(|telling| telling.stop.said.beat().is_some());
+        let told = session
+            .telling(lang)
+            .filter(|telling| telling.stop.said.beat().is_some() && telling.stop.at <= session.frame().at);
         let caption = told.map(|telling| host.named(&telling.caption.text));
         (Rc::clone(session.scenario()), session.frame().at, session.playback().playing, caption)
     });

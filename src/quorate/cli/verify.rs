@@ -1,7 +1,7 @@
 //! `quorate verify`: checks the claims and stories of scenarios, and of the runs that pages show.
 
 use super::folder::{self, Kind};
-use super::pages::opened::{Wrong, explained, invalid_figure, place_in, refused, scenario};
+use super::pages::opened::{Wrong, explained, figure, place_in, refused, scenario};
 use super::pages::{Format, Run, Source, Text};
 use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, skipped, source, unless_gone, violated};
@@ -217,8 +217,16 @@ impl<W: Write> Verifier<'_, W> {
                             &Wrong { place: attribute.place, why: refusal.sentence(self.lang) },
                         );
                     }
-                    if let Some(wrong) = invalid_figure(&run.attributes, &scenario, self.lang) {
-                        self.wrong(path, &page, &wrong);
+                    match figure(&run.attributes, &scenario, self.lang)
+                        .map(|found| found.map(|figure| figure.warning()))
+                    {
+                        Some(Err(wrong)) => {
+                            self.wrong(path, &page, &wrong);
+                            self.tally.unchecked.push(name);
+                            continue;
+                        }
+                        Some(Ok(Some(warning))) => source::print_warning(&name, &warning, self.lang),
+                        Some(Ok(None)) | None => {}
                     }
                     self.hold(&scenario, |field| match (&run.source, field) {
                         (Source::Written(text), Some(field)) if !field.is_empty() => {

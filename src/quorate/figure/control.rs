@@ -68,7 +68,7 @@ impl Control {
         };
         if count < 2 || count > LISTED_MAX && !is_consecutive() {
             return Err(words!(
-                "`vary` must have 2 to {LISTED_MAX} values or a range of whole numbers, but the number of values is {count}.",
+                "`vary` must have 2 to {LISTED_MAX} values or a range such as 3..7, but the number of values is {count}.",
                 LISTED_MAX,
                 count
             ));

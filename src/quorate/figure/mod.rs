@@ -70,6 +70,18 @@ impl Figure {
         changed.filter(|changed| *changed != self.written.unsaid()).unwrap_or_else(|| self.written.clone())
     }
 
+    /// Warns if the control adds nodes that the scenario's `names` or `sites` leave out.
+    #[must_use]
+    pub fn warning(&self) -> Option<Words> {
+        let control = self.control().filter(|control| control.field == Field::Nodes)?;
+        let most =
+            (0..control.count()).filter_map(|index| control.number(index)).fold(0.0, f64::max) as usize;
+        let Scenario { names, sites, weights, .. } = &self.written;
+        (most > weights.len() && !(names.is_empty() && sites.is_empty())).then(|| {
+            words!("`vary` goes up to {most} nodes, but the added nodes have no name or site. Write the scenario for the largest cluster.", most)
+        })
+    }
+
     /// Sums up the finished run of one of its scenarios.
     #[must_use]
     pub fn statement(&self, scenario: &Scenario, run: &dyn Cluster) -> Statement {

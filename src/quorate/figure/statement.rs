@@ -292,15 +292,30 @@ impl Run<'_> {
         let (result, at) = self.summary.result.as_ref()?;
         let sentence = clause(&Fact::Result(Some(result.clone())));
         let (tone, at) = match result {
-            RunResult::Chosen(_) => {
-                (GOOD, self.cluster.trace().of_kind(Kind::Decide).last().map_or(*at, |(_, last)| last.at()))
-            }
+            RunResult::Chosen(_) => (GOOD, self.settled().max(*at)),
             RunResult::Committed | RunResult::Holders(_) => (GOOD, *at),
             RunResult::Aborted | RunResult::CommittedAndAborted => (PLAIN, *at),
             RunResult::Mean(..) => (PLAIN, self.summary.end),
             RunResult::Unanswered => (MILD, *at),
         };
-        Some(Statement { label: sentence.clone(), sentence, at, tone })
+        let label = if let RunResult::Chosen(value) = result {
+            Words::each(|lang| explain::values(&[*value], 1, lang))
+        } else {
+            sentence.clone()
+        };
+        Some(Statement { label, sentence, at, tone })
+    }
+
+    /// The time at which the last message or reply arrives.
+    fn settled(&self) -> Time {
+        let arrived = self.cluster.trace().of_kind(Kind::Arrive).last().map(|(_, last)| last.at());
+        self.summary
+            .requests
+            .iter()
+            .filter_map(Request::ended)
+            .chain(arrived)
+            .max()
+            .unwrap_or(self.summary.end)
     }
 
     /// The sites that accept writes despite the faults.

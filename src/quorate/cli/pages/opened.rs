@@ -128,13 +128,17 @@ pub(crate) fn place_in(json: &str, field: &str) -> usize {
     value.as_ptr().addr() - json.as_ptr().addr()
 }
 
-/// Why a run with the attribute `vary` cannot be shown as a figure.
-pub(crate) fn invalid_figure(attributes: &[Attribute], scenario: &Scenario, lang: Lang) -> Option<Wrong> {
+/// The figure of a run with the attribute `vary`, or why it is invalid.
+pub(crate) fn figure(
+    attributes: &[Attribute],
+    scenario: &Scenario,
+    lang: Lang,
+) -> Option<Result<Figure, Wrong>> {
     let get = |name: &str| attributes.iter().find(|attribute| attribute.name == name);
     let (vary, open) = (get("vary")?, get("open").or_else(|| get("view")));
     let view = View::NAMED.into_iter().find(|(name, _)| open.is_some_and(|open| open.value == *name));
-    let why = Figure::new(scenario, &vary.value, view.map_or(View::Scene, |(_, view)| view)).err()?;
-    Some(Wrong { place: vary.place, why: why.get(lang).to_owned() })
+    let figure = Figure::new(scenario, &vary.value, view.map_or(View::Scene, |(_, view)| view));
+    Some(figure.map_err(|why| Wrong { place: vary.place, why: why.get(lang).to_owned() }))
 }
 
 /// The attributes with invalid values, each with its refusal.

@@ -138,22 +138,40 @@ fn can_win_tie(words: &Wording, rule: &Rule) -> bool {
     words.layout.tie_breakers > 0 && rule.total().0.is_multiple_of(2)
 }
 
-/// Shows the quorum that is left when as many nodes as possible crash, the heaviest first.
+/// Shows the quorum that is left when as many nodes as possible crash, the heaviest first. If one heavy node is
+/// indispensable, it shows what is left without that node.
 fn tolerate(words: &Wording, rule: &Rule, actors: &mut [Actor], out: &mut Quorums) {
     let (lang, voters) = (words.lang, rule.voters());
     let of_weight = |weight| NodeId::all(rule.nodes()).filter(move |node| rule.weight_of(*node).0 == weight);
     let order: Vec<NodeId> = (1..=u8::MAX.into()).flat_map(of_weight).collect();
-    let Some(members) = minimal(rule, 0, voters, order.into_iter().rev()) else { return };
+    if !rule.is_quorum(0, voters) {
+        return;
+    }
+    let mut members = voters;
+    for node in order.iter().rev() {
+        let rest = members.minus(NodeSet::only(*node));
+        if rule.is_quorum(0, rest) || members == voters && rule.weight_of(*node) > rule.weight_of(order[0]) {
+            members = rest;
+        } else {
+            break;
+        }
+    }
+    let is_complete = rule.is_quorum(0, members);
     for actor in actors.iter_mut().filter(|actor| voters.contains(actor.id)) {
         if !members.contains(actor.id) {
-            (actor.health, actor.role) = (Health::Crashed, Some(said!(lang, "may crash")));
-        } else if !rule.is_quorum(0, voters.minus(NodeSet::only(actor.id))) {
+            let role = if is_complete { said!(lang, "may crash") } else { said!(lang, "if it crashes") };
+            (actor.health, actor.role) = (Health::Crashed, Some(role));
+        } else if is_complete && !rule.is_quorum(0, voters.minus(NodeSet::only(actor.id))) {
             actor.role = Some(said!(lang, "must stay up"));
         }
         actor.spoken.extend(actor.role.iter().map(|role| format!("{}{role}", lang.marks().comma)));
     }
-    let (title, detail) = (said!(lang, "quorum"), share(words, rule, 0, members));
-    out.shown = vec![Quorum { members, hue: 1, title, detail, is_complete: true, slot: None }];
+    let (votes, needed) = rule.count(0, members);
+    let (hue, title, detail) = match is_complete {
+        true => (1, said!(lang, "quorum"), share(words, rule, 0, members)),
+        false => (2, said!(lang, "no quorum"), said!(lang, "{votes} votes, {needed} needed", votes, needed)),
+    };
+    out.shown = vec![Quorum { members, hue, title, detail, is_complete, slot: None }];
     out.both = NodeSet::EMPTY;
 }
 

@@ -10,7 +10,7 @@ const SITES = figure("two-sites", 'vary="weights[0]=0..3" label="Votes <b>"');
 const head = `<meta name="viewport" content="width=device-width"><style>:root { color-scheme: light dark } body { max-width: 700px }</style>`;
 
 const sentence = (page) => frameOf(page).locator(".figure-sentence");
-const slider = (page) => frameOf(page).getByRole("slider");
+const slider = (page) => frameOf(page).locator("input[type=range]");
 const ready = (page) => expect(frameOf(page).locator("main.figure")).toHaveAttribute("aria-busy", "false");
 
 async function middleOfRange(page, text) {
