@@ -45,9 +45,7 @@ pub(crate) fn first() -> Opened {
 
 /// Opens the scenario in an address that [has no original](has_original).
 pub(crate) fn without_original(found: Found) -> Opened {
-    let mut session = start(found);
-    task(&dom::fragment()).into_iter().for_each(|action| session.apply(action));
-    Opened { session, asked: true, complaint: None }
+    Opened { session: start(found), asked: true, complaint: None }
 }
 
 /// Whether the address names an original, or the lesson of a goal.

@@ -34,14 +34,15 @@ impl Functions for Hosted {
 
 pub(super) static EDITING: Late<Hosted> = Late::empty();
 
-/// Fetches this part, unless it is there.
-pub(super) async fn fetch() -> Result<(), Missing> {
+/// Fetches this part, unless it is there. Returns [`Session::apply`], which the player must not name itself.
+pub(super) async fn fetch() -> Result<fn(&mut Session, Action), Missing> {
     parts::fetch(open).await
 }
 
 later! {
-    editing: fn open() -> () {
+    editing: fn open() -> fn(&mut Session, Action) {
         fill();
+        Session::apply
     }
 }
 

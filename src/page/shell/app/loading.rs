@@ -40,7 +40,12 @@ pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, String> {
     let not_fetched = || NOT_FETCHED.get(lang).to_owned();
     if rest().is_none() {
         if let Some(found) = read_address(asked).await.map_err(|_| not_fetched())? {
-            return Ok(opening::without_original(found));
+            let mut opened = opening::without_original(found);
+            if let Some(task) = opening::task(&dom::fragment()) {
+                let apply = editing::fetch().await.map_err(|_| not_fetched())?;
+                apply(&mut opened.session, task);
+            }
+            return Ok(opened);
         }
         rest::fetch().await.map_err(|_| not_fetched())?;
     }
