@@ -7,7 +7,7 @@ function english(page) {
     // Keys, protocols and those they are called after, capitals such as those of Zab's TRUNC, and what papers
     // write in one word: AppendEntries.
     const keys = "Ctrl|Shift|Space|Home|End|Esc|Tab|Delete";
-    const called = "Quorate|Raft|Zab|Tendermint|Paxos Made Simple|Paxos Commit|(?:CAS|Multi-)?Paxos|Dynamo|zxid|push-sum|wait-die|lazy";
+    const called = "Quorate|Markdown|Raft|Zab|Tendermint|Paxos Made Simple|Paxos Commit|(?:CAS|Multi-)?Paxos|Dynamo|zxid|push-sum|wait-die|lazy";
     const systems = "etcd|Redlock|MongoDB|Galera|corosync|Cassandra|CometBFT|Consul|KRaft|ScyllaDB|Redis|MySQL|PostgreSQL|Patroni|Kafka";
     const people = "Ada|Boyd|Gifford|Mallory|Metropolis|Ongaro|Xiao";
     // What a run stores is data, the same in every language.
