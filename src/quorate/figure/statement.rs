@@ -46,28 +46,11 @@ impl Statement {
             facts: facts(summary, Time(0)),
             peak: Peak::of(run, summary),
         };
-        let is_fine = summary.verdict.outcome() == Outcome::Fine;
-        let of_quorums = || {
-            is_about_quorums
-                .then(|| run.hazard().or_else(|| run.tolerance(shows_overlap).filter(|_| is_fine)))?
-        };
-        // Without faults, a violation by disjoint quorums is a matter of luck, and the rule is the subject.
-        let found = run.hazard().filter(|_| is_about_quorums && run.peak.is_none());
-        let found = found
-            .or_else(|| run.failure())
-            .or_else(of_quorums)
-            .or_else(|| run.stoppage().map(|found| if is_fine { run.with_hazard(found) } else { found }));
-        let found = found.unwrap_or_else(|| {
-            run.with_hazard(
-                run.result()
-                    .or_else(|| run.sites())
-                    .or_else(|| run.only_write())
-                    .unwrap_or_else(|| run.service()),
-            )
-        });
+        let found = run.most_important(is_about_quorums, shows_overlap);
         let layout = scenario.layout();
         let sentence = |lang: Lang| {
             let clause = found.sentence.get(lang).trim_end_matches(['.', '。']).to_owned();
+            // A site's name keeps its case at the start of a sentence.
             let has_site = scenario.sites.iter().any(|site| clause.starts_with(&format!("{} ", site.name)));
             if has_site { clause + lang.marks().stop } else { explain::sentence(clause, lang) }
         };
@@ -93,6 +76,35 @@ fn clause(fact: &Fact) -> Words {
 }
 
 impl Run<'_> {
+    /// Chooses the outcome to report.
+    fn most_important(&self, is_about_quorums: bool, shows_overlap: bool) -> Statement {
+        let is_fine = self.summary.verdict.outcome() == Outcome::Fine;
+        let hazard = match (self.hazard(), self.failure()) {
+            // Without faults, only chance decides whether unsafe quorums cause a violation, so report the quorums.
+            (Some(hazard), failure) if is_about_quorums && (failure.is_none() || self.peak.is_none()) => {
+                return hazard;
+            }
+            (_, Some(failure)) => return failure,
+            (hazard, None) => hazard,
+        };
+        if is_about_quorums
+            && is_fine
+            && let Some(tolerance) = self.tolerance(shows_overlap)
+        {
+            return tolerance;
+        }
+        let found = self
+            .stoppage()
+            .or_else(|| self.result())
+            .or_else(|| self.sites())
+            .or_else(|| self.only_write())
+            .unwrap_or_else(|| self.service());
+        // A run with unsafe quorums must not look safe just because nothing went wrong in it.
+        let Some(hazard) = hazard.filter(|_| is_fine) else { return found };
+        let sentence = words!("this run has no violation, but {hazard}", hazard = hazard.sentence);
+        Statement { sentence, at: found.at, ..hazard }
+    }
+
     /// A statement about the peak of the faults, or about the end of a run without faults.
     fn say(&self, tone: &'static str, label: Words, sentence: Words) -> Statement {
         Statement { sentence, label, at: self.peak.as_ref().map_or(self.summary.end, |peak| peak.at), tone }
@@ -110,13 +122,6 @@ impl Run<'_> {
         let label =
             if matches!(fact, Fact::DisjointQuorums(_)) { words!("no overlap") } else { words!("can fork") };
         Some(self.say(BAD, label, clause(&fact)))
-    }
-
-    /// Keeps a run that was lucky from looking safe.
-    fn with_hazard(&self, statement: Statement) -> Statement {
-        let Some(hazard) = self.hazard() else { return statement };
-        let sentence = words!("this run has no violation, but {hazard}", hazard = hazard.sentence);
-        Statement { sentence, at: statement.at, ..hazard }
     }
 
     /// The size of a quorum, and the failures that it leaves room for.
