@@ -291,6 +291,35 @@ fn every_way_to_a_higher_floor_is_found() {
     }
 }
 
+/// The modules of `survive`. Each imports only those before it.
+const SURVIVE: &[&str] =
+    &["model", "input", "simulation", "systems", "table", "import", "runs", "ready", "links", "answer"];
+
+#[test]
+fn survive_has_layers_and_only_systems_name_a_system() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/quorate/survive");
+    let systems = quorate::survive::System::ALL;
+    for system in systems {
+        assert!(root.join("systems").join(format!("{system:?}").to_lowercase()).is_dir(), "{system:?}");
+    }
+    for path in files_of("survive").into_iter().filter(|path| *path != root.join("mod.rs")) {
+        let source = fs::read_to_string(&path).expect("readable source");
+        let module = path.strip_prefix(&root).expect("a file of survive").with_extension("");
+        let layer = SURVIVE.iter().position(|layer| module.starts_with(layer));
+        let layer = layer.unwrap_or_else(|| panic!("{} is in no layer", path.display()));
+        // Treat `survive` as the root of a crate.
+        let inner = source.replace("crate::", "outer::").replace("outer::survive::", "crate::");
+        for (line, name) in reached(&inner, module.iter().count() - usize::from(module.ends_with("mod"))) {
+            let is_allowed = SURVIVE[..=layer].contains(&name.as_str());
+            assert!(is_allowed, "{}:{line}: must not import `{name}`", path.display());
+        }
+        for (number, line) in lines(&source, false).into_iter().filter(|_| SURVIVE[layer] != "systems") {
+            let named = systems.iter().find(|system| line.contains(&format!("System::{system:?}")));
+            assert_eq!(named, None, "{}:{number}", path.display());
+        }
+    }
+}
+
 #[test]
 fn only_the_catalogue_names_a_protocol() {
     for layer in [

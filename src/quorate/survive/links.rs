@@ -1,7 +1,10 @@
 //! Documents, links and names that open a cluster where a scenario is expected. What opens is the run of its most
 //! telling row, which carries the cluster.
 
-use super::{Cluster, READY, best_moment, import, is_cluster};
+use super::import::{import, is_cluster};
+use super::model::Cluster;
+use super::ready::READY;
+use super::runs::best_moment;
 use crate::model::Time;
 use crate::scenario::{self, Refusal, Scenario};
 

@@ -14,50 +14,36 @@
 //! # Ok::<(), quorate::scenario::Refusal>(())
 //! ```
 
-// It has translations of its own, so it stands before the `text!` of this module.
+// These have their own translations, so they are declared before the `text!` of this module.
 mod import;
+mod input;
+mod model;
 mod runs;
+mod simulation;
+mod systems;
+mod table;
 
 crate::model::translations!(crate::survive);
 
-mod advice;
-mod availability;
-mod check;
-mod cluster;
-mod damage;
-mod document;
-mod durability;
-mod edit;
-mod finding;
+mod answer;
 mod links;
-mod loss;
-mod moves;
-mod order;
-mod phrases;
 mod ready;
-mod report;
-mod rules;
-mod survey;
-mod system;
-mod table;
 #[cfg(test)]
 mod tests;
-mod weakness;
 
-pub use advice::Advice;
-pub use cluster::{Cluster, Latency, Member, System};
-pub use finding::{Answer, Outcome};
-#[doc(hidden)]
-pub use import::assumption_about;
+pub use answer::answer;
 pub use import::{Imported, import, is_cluster};
+#[doc(hidden)]
+pub use input::settings::assumption_about;
 pub(crate) use links::from_link;
 #[cfg(feature = "cli")]
 pub(crate) use links::{FAMILY, named};
 pub use links::{from_address, from_json};
-pub use loss::{Loss, Step};
+pub use model::{
+    Answer, Attribute, Cluster, Latency, Loss, Member, NAME_MAX, NODES_MAX, OptionKind, OptionWord, Outcome,
+    RACKS_MAX, SITES_MAX, STEPS_MAX, Step, System,
+};
 pub use ready::{READY, Ready};
-pub use report::answer;
 pub(crate) use runs::lacks_run;
 pub use runs::{best_moment, compare_settings, figures, settled};
-pub use survey::{Group, Row, Survey};
-pub use system::{Attribute, NAME_MAX, NODES_MAX, OptionKind, OptionWord, RACKS_MAX, SITES_MAX, STEPS_MAX};
+pub use table::{Advice, Group, Row, Survey};

@@ -19,29 +19,13 @@
 
 crate::model::translations!(crate::survive::import);
 
-mod changes;
-mod consul;
-mod corosync;
-mod etcd;
-mod genesis;
-mod json;
-mod kafka;
-mod kraft;
-mod lists;
-mod mongodb;
-mod names;
-mod patroni;
-mod quorumtool;
-mod redis;
-mod settings;
-mod shell;
-mod source;
 #[cfg(test)]
-mod tests;
-mod zookeeper;
+pub(super) mod tests;
 
-use super::Cluster;
-use crate::scenario::{Fenced, Found, Refusal, Words, words};
+use crate::scenario::{Fenced, Refusal, Words, words};
+use crate::survive::input::source::whole;
+use crate::survive::input::{Format, Sign, changes, json, settings, source};
+use crate::survive::model::{Cluster, System};
 use serde::de::IgnoredAny;
 
 /// The greatest size of a file, in bytes. Only a genesis file, which also holds every account, may be larger.
@@ -60,71 +44,19 @@ pub struct Imported {
     pub notes: Vec<Words>,
 }
 
-/// The note that an import makes if it has to assume the value of an option; `None` if it never does.
-#[doc(hidden)]
-#[must_use]
-pub fn assumption_about(name: &str) -> Option<Words> {
-    let assumed = |value: &str| words!("No `{name}` was read, so it is taken to be {value}.", name, value);
-    match name {
-        "acks" => Some(assumed("all")),
-        "min.insync.replicas" => Some(assumed("1")),
-        "min-replicas-to-write" => Some(words!(
-            "No `min-replicas-to-write` was read, so it is taken to be 0; it would stand in `redis.conf`."
-        )),
-        _ => None,
-    }
+const DOCUMENT: Format = Format::new(
+    0,
+    Sign::Object { key: "\"system\"", test: |_, keys| json::has_any(keys, &["system"]) },
+    |text, _| document(text, &source::plain(text)),
+);
+
+/// All formats, by rank.
+fn formats() -> Vec<&'static Format> {
+    let mut all: Vec<_> =
+        System::ALL.iter().flat_map(|system| system.descriptor().formats).chain([&DOCUMENT]).collect();
+    all.sort_by_key(|format| format.rank);
+    all
 }
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Format {
-    Document,
-    ZooKeeper,
-    Corosync,
-    MongoDb,
-    EtcdLines,
-    EtcdJson,
-    Genesis,
-    Quorumtool,
-    Consul,
-    KRaft,
-    Redis,
-    Patroni,
-    Kafka,
-}
-
-impl Format {
-    /// Whether no note may quote its text.
-    const fn is_private(self) -> bool {
-        matches!(self, Self::Redis | Self::Patroni | Self::Kafka)
-    }
-}
-
-/// Whether a text has a line of some format.
-type Test = fn(&str) -> bool;
-
-/// The formats in JSON or JavaScript, each with a key that gives it away beside another format.
-const BY_KEY: [(Format, &str); 4] = [
-    (Format::EtcdJson, "\"peerURLs\""),
-    (Format::MongoDb, "arbiterOnly"),
-    (Format::Genesis, "\"validators\""),
-    (Format::Document, "\"system\""),
-];
-
-/// The formats that one line gives away. Of several in one text, the first here is read.
-const BY_LINE: [(Format, Test); 9] = [
-    (Format::Redis, redis::is_config),
-    (Format::Patroni, patroni::is_list),
-    (Format::Kafka, kafka::is_description),
-    (Format::Corosync, corosync::is_config),
-    (Format::EtcdLines, etcd::is_list),
-    (Format::Quorumtool, quorumtool::is_status),
-    (Format::Consul, consul::is_list),
-    (Format::KRaft, kraft::is_config),
-    (Format::ZooKeeper, zookeeper::is_config),
-];
-
-/// The formats of which a text may be only a part, which is refused without being quoted.
-const BY_PART: [(Format, Test); 2] = [(Format::Redis, redis::is_part), (Format::Patroni, patroni::is_part)];
 
 /// Reads a cluster document, a run that carries one, or the configuration or member list of a system.
 ///
@@ -133,49 +65,32 @@ const BY_PART: [(Format, Test); 2] = [(Format::Redis, redis::is_part), (Format::
 /// refusal names the line, or the field of a JSON value.
 pub fn import(text: &str) -> Result<Imported, Refusal> {
     let carried = || crate::scenario::from_json(text).ok().and_then(|run| run.cluster);
-    let is_part = |(_, is_of): &&(Format, Test)| text.len() <= FILE_MAX && is_of(text) && carried().is_none();
-    let Some(format) = recognise(text).or_else(|| BY_PART.iter().find(is_part).map(|(format, _)| *format))
-    else {
+    let is_part = |format: &&Format| text.len() <= FILE_MAX && (format.is_part)(text) && carried().is_none();
+    let Some(format) = recognise(text).or_else(|| formats().into_iter().find(is_part)) else {
         let cluster = Cluster::from_value(&*carried().ok_or_else(|| unknown(text))?)?;
         return Ok(Imported { cluster, notes: Vec::new() });
     };
-    if format != Format::Genesis && text.len() > FILE_MAX {
+    if !format.is_large && text.len() > FILE_MAX {
         let (most, kb) = (FILE_MAX / 1024, text.len().div_ceil(1024));
         return Err(whole(words!("at most {most} KB", most), words!("{kb} KB", kb)));
     }
     let plain = source::plain(text);
     let mut notes = Vec::new();
-    let cluster = match format {
-        Format::Document => document(text, &plain),
-        Format::ZooKeeper => zookeeper::read(&plain, &mut notes),
-        Format::Corosync => corosync::read(&plain, &mut notes),
-        Format::MongoDb => mongodb::read(&plain, &mut notes),
-        Format::EtcdLines => etcd::read_lines(&plain, &mut notes),
-        Format::EtcdJson => etcd::read_json(&plain, &mut notes),
-        Format::Genesis => genesis::read(&plain, &mut notes),
-        Format::Quorumtool => quorumtool::read(&plain, &mut notes),
-        Format::Consul => consul::read(&plain, &mut notes),
-        Format::KRaft => kraft::read(&plain, &mut notes),
-        Format::Redis => redis::read(&plain, &mut notes),
-        Format::Patroni => patroni::read(&plain, &mut notes),
-        Format::Kafka => kafka::read(&plain, &mut notes),
-    }?;
+    let is_document = format.rank == DOCUMENT.rank;
+    let cluster = (format.read)(if is_document { text } else { &plain }, &mut notes)?;
     cluster.check()?;
     if plain.len() <= FILE_MAX && serde_json::from_str::<IgnoredAny>(&plain).is_err() {
-        notes.extend(changes::note(&plain, cluster.system).filter(|_| format != Format::Document));
-        let left_out = |other: Format, is_of: &dyn Fn(&str) -> bool| {
-            let lines = source::lines(&plain).filter(|line| is_of(line.text));
-            if format.is_private() || other.is_private() {
+        notes.extend(changes::note(&plain, cluster.system.descriptor().changes).filter(|_| !is_document));
+        for other in formats().into_iter().filter(|other| other.rank != format.rank) {
+            let lines = source::lines(&plain).filter(|line| match other.sign {
+                Sign::Line(test) => test(line.text),
+                Sign::Object { key, .. } => !is_document && line.text.contains(key),
+            });
+            notes.extend(if format.is_private || other.is_private {
                 settings::left_out(lines)
             } else {
                 source::left_out(lines)
-            }
-        };
-        for (other, is_of) in BY_LINE.iter().filter(|(other, _)| *other != format) {
-            notes.extend(left_out(*other, is_of));
-        }
-        for (other, key) in BY_KEY.iter().filter(|(other, _)| ![*other, Format::Document].contains(&format)) {
-            notes.extend(left_out(*other, &|line| line.contains(key)));
+            });
         }
     }
     Ok(Imported { cluster, notes })
@@ -188,27 +103,18 @@ pub fn is_cluster(text: &str) -> bool {
     recognise(text).is_some()
 }
 
-fn recognise(text: &str) -> Option<Format> {
+fn recognise(text: &str) -> Option<&'static Format> {
     let end = (0..=text.len().min(HEAD_MAX)).rfind(|&end| text.is_char_boundary(end))?;
     let head = source::plain(&text[..end]);
     let keys = json::start(&head).map(|start| json::keys(&head[start..])).unwrap_or_default();
-    let has = |wanted: &[&str]| keys.iter().any(|key| wanted.contains(&key.as_str()));
     // The first line of a recording has a `system` too.
-    if has(&["protocol", "recording"]) {
-        None
-    } else if has(&["system"]) {
-        Some(Format::Document)
-    } else if has(&["genesis_time", "chain_id", "app_state", "validators"])
-        || has(&["result", "genesis", "consensus"]) && genesis::is_wrapped(&head)
-    {
-        Some(Format::Genesis)
-    } else if head.contains("\"peerURLs\"") && etcd::json_lists(&head).next().is_some() {
-        Some(Format::EtcdJson)
-    } else if (keys.is_empty() || has(&["members", "config", "_id", "ok"])) && mongodb::is_config(&head) {
-        Some(Format::MongoDb)
-    } else {
-        BY_LINE.iter().find(|(_, is_of)| is_of(&head)).map(|(format, _)| *format)
+    if json::has_any(&keys, &["protocol", "recording"]) {
+        return None;
     }
+    formats().into_iter().find(|format| match format.sign {
+        Sign::Line(test) => test(&head),
+        Sign::Object { test, .. } => test(&head, &keys),
+    })
 }
 
 /// Reads a cluster document. Its names are its author's, so it is cleaned only if it is not JSON as it stands.
@@ -248,9 +154,4 @@ fn unknown(text: &str) -> Refusal {
             |word| words!("a text that begins with {start}", start = source::quoted(word.trim_end())),
         ),
     )
-}
-
-/// The refusal of the file as a whole.
-fn whole(expected: Words, found: Words) -> Refusal {
-    Refusal { path: String::new(), expected, found: Found::Value(found) }
 }

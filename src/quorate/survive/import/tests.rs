@@ -2,29 +2,29 @@
 
 use super::{Refusal, import, is_cluster};
 use crate::model::Lang;
-use crate::survive::Member;
+use crate::survive::model::Member;
 
-pub(super) const ZOO: &str = include_str!("samples/zoo.cfg");
-pub(super) const COROSYNC: &str = include_str!("samples/corosync.conf");
-pub(super) const GENESIS: &str = include_str!("samples/genesis.json");
-pub(super) const GENTXS: &str = include_str!("samples/gentxs.json");
-pub(super) const MONGO: [&str; 3] = [
+pub(in crate::survive) const ZOO: &str = include_str!("samples/zoo.cfg");
+pub(in crate::survive) const COROSYNC: &str = include_str!("samples/corosync.conf");
+pub(in crate::survive) const GENESIS: &str = include_str!("samples/genesis.json");
+pub(in crate::survive) const GENTXS: &str = include_str!("samples/gentxs.json");
+pub(in crate::survive) const MONGO: [&str; 3] = [
     include_str!("samples/mongosh.out"),
     include_str!("samples/mongo.out"),
     include_str!("samples/mongo.json"),
 ];
-pub(super) const ETCD: [&str; 4] = [
+pub(in crate::survive) const ETCD: [&str; 4] = [
     include_str!("samples/etcd.out"),
     include_str!("samples/etcd-table.out"),
     include_str!("samples/etcd-fields.out"),
     include_str!("samples/etcd.json"),
 ];
-pub(super) const CONSUL: &str = include_str!("samples/consul.out");
-pub(super) const KRAFT: &str = include_str!("samples/server.properties");
-pub(super) const PVECM: &str = include_str!("samples/pvecm.out");
-pub(super) const SENTINEL: &str = include_str!("samples/sentinel.conf");
-pub(super) const PATRONI: &str = include_str!("samples/patronictl.out");
-pub(super) const TOPIC: &str = include_str!("samples/kafka-topics.out");
+pub(in crate::survive) const CONSUL: &str = include_str!("samples/consul.out");
+pub(in crate::survive) const KRAFT: &str = include_str!("samples/server.properties");
+pub(in crate::survive) const PVECM: &str = include_str!("samples/pvecm.out");
+pub(in crate::survive) const SENTINEL: &str = include_str!("samples/sentinel.conf");
+pub(in crate::survive) const PATRONI: &str = include_str!("samples/patronictl.out");
+pub(in crate::survive) const TOPIC: &str = include_str!("samples/kafka-topics.out");
 const DOCUMENT: &str = "{\"system\": \"etcd\",\n \"nodes\": [{\"name\": \"a\"}]}\n";
 
 fn samples() -> impl Iterator<Item = &'static str> {
@@ -35,7 +35,7 @@ fn samples() -> impl Iterator<Item = &'static str> {
 }
 
 /// The nodes, each with its votes and whatever else is not the default.
-pub(super) fn summary(text: &str) -> String {
+pub(in crate::survive) fn summary(text: &str) -> String {
     let cluster = import(text).expect("a cluster").cluster;
     let describe = |node: &Member| {
         let parts = [
@@ -53,11 +53,11 @@ pub(super) fn summary(text: &str) -> String {
     cluster.nodes.iter().map(describe).collect::<Vec<_>>().join(", ")
 }
 
-pub(super) fn notes(text: &str) -> String {
+pub(in crate::survive) fn notes(text: &str) -> String {
     import(text).expect("a cluster").notes.iter().map(|note| note.get(Lang::En)).collect::<Vec<_>>().join(" ")
 }
 
-pub(super) fn refusal(text: &str) -> Refusal {
+pub(in crate::survive) fn refusal(text: &str) -> Refusal {
     assert!(is_cluster(text), "{text}");
     import(text).unwrap_err()
 }

@@ -4,11 +4,9 @@ use super::FORESEEN_MAX;
 use super::figures::lost_writes;
 use crate::scenario::{Words, words};
 use crate::sim::Progress;
-use crate::survive::durability::{Durability, first_loss};
-use crate::survive::{Answer, Cluster, Row, Survey};
-
-/// The option by which the run of Redis is scaled.
-const SCALE: &str = "down-after-milliseconds";
+use crate::survive::model::durability::Durability;
+use crate::survive::model::{Answer, Cluster};
+use crate::survive::table::{Row, Survey, first_loss};
 
 /// Paragraphs that take the place of [`Survey::data`]: the row that lost a write, or now loses one, before and after.
 /// `None` if there is no such row, or unless the two clusters differ in their options alone.
@@ -19,7 +17,8 @@ pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2])
     let row = first_loss(&before.rows).or(first_loss(&after.rows)).filter(|_| is_retuned)?;
     // The model has time-outs of its own, so equal counts do not mean that a setting does nothing; and counts on two
     // scales of time cannot be compared.
-    let is_same_scale = old.options.get(SCALE) == new.options.get(SCALE);
+    let is_same_scale =
+        old.system.descriptor().model.time_scale.is_none_or(|id| old.options.get(id) == new.options.get(id));
     let heading =
         match count(old, row).zip(count(new, row)).filter(|(before, now)| is_same_scale && before != now) {
             Some((before, now)) => words!(

@@ -3,7 +3,7 @@
 use crate::model::{Span, Time};
 use crate::scenario::{Words, words};
 use crate::sim::Cluster;
-use crate::survive::phrases;
+use crate::survive::model::phrases;
 use crate::verdict::RunSummary;
 
 /// The writes of a finished run that succeeded: the time of each reply, and how long it took.

@@ -4,43 +4,30 @@
 crate::model::translations!(crate::survive::runs);
 
 mod comparison;
-mod failover;
 mod figures;
 mod models;
 mod names;
-mod range;
 #[cfg(test)]
 mod tests;
 
 pub use comparison::compare_settings;
 pub use figures::figures;
 
-use super::durability::{self, Durability};
-use super::{Answer, Cluster, Group, Latency, Loss, Row, Step, System, phrases};
 use crate::catalogue::PROTOCOLS;
 use crate::model::{
-    self, Manner, NODES_MAX, NodeId, NodeSet, SettingGroup, SettingValue, Site, Span, SpanRange, Time,
+    Manner, NODES_MAX, NodeId, NodeSet, SettingGroup, SettingValue, Site, Span, SpanRange, Time,
 };
-use crate::scenario::{self, DURATION_LEAST, FaultEntry, Scenario, Words, fitted_names, words};
+use crate::scenario::{DURATION_LEAST, FaultEntry, Scenario, Words, fitted_names, words};
 use crate::sim::{Fault, FaultKind, Progress};
+use crate::survive::model::durability::Durability;
+use crate::survive::model::{Answer, Cluster, Latency, Loss, Step, phrases};
+use crate::survive::simulation::{Cast, LAG, NEAR, SETTLE};
+use crate::survive::table::{Group, Row, first_loss};
+use crate::{model, scenario};
 use std::sync::Arc;
 
-/// The time between two steps, in which the cluster settles.
-const SETTLE: Span = Span::ms(1_000);
-/// The longest latency for which the protocols' usual time-outs do.
-const NEAR: Span = Span::ms(20);
-/// The time before a loss for which replication lags, in the run of a row that loses a write.
-const LAG: Span = Span::ms(200);
 /// The most nodes of a run that is played before it opens. More would hold up the page.
 const FORESEEN_MAX: usize = 15;
-
-/// The cluster's nodes and sites as a run has them.
-struct Cast {
-    /// The names that a scenario can have: of the nodes, and then of the boxes.
-    names: Vec<String>,
-    /// The id of each node.
-    ids: Vec<NodeId>,
-}
 
 impl Cluster {
     /// The run in which these steps happen, while this node leads. Without one, a node that is lost leads, as that is
@@ -54,15 +41,7 @@ impl Cluster {
         if self.nodes.len() > NODES_MAX {
             return Err(words!("These rows open no runs: a run has at most {NODES_MAX} nodes.", NODES_MAX));
         }
-        let mut ids: Vec<NodeId> = NodeId::all(self.nodes.len()).collect();
-        if let Some(leader) = leader.filter(|leader| self.system == System::ZooKeeper && *leader < ids.len())
-        {
-            // Among equal logs, Zab elects the greatest id.
-            ids[leader..].rotate_right(1);
-        }
-        if self.system.fails_over() {
-            ids = failover::ids(self);
-        }
+        let ids = (self.system.descriptor().model.ids)(self, leader);
         let holders = self.sole_holders(steps, leader);
         let cast = Cast { names: self.fitted(), ids };
         let mut run = models::of(self, &cast, steps, &holders)?;
@@ -74,17 +53,12 @@ impl Cluster {
         let mut able = able.map(|node| cast.ids[node]).filter(|id| run.can_lead(*id));
         run.leader = run.leader.or(able.next().filter(|_| run.entry.heeds.leader));
         run.set_faults(self.faults(steps, &holders, &cast.ids));
-        if !models::can_show(self, &run, steps) {
-            return Err(words!(
-                "No run shows this row: the model's votes are fixed, and corosync's are not."
-            ));
-        }
         let (pace, last) = (self.pace(), steps.len() as u64);
         slow_down(&mut run, pace);
         run.start = Time((SETTLE.0 - NEAR.0 - u64::from(self.lags(steps, &holders)) * LAG.0) * pace);
         run.duration = Span((last + 2) * SETTLE.0 * pace);
         if let Some(answer) = self.answer(steps) {
-            run.text = models::with_differences(models::with_relays(answer, self, steps), self, &cast, &run);
+            run.text = models::with_differences(answer, self, &cast, &run, steps);
         }
         run.cluster = Some(Arc::new(self.to_value()));
         run.fit_topology();
@@ -107,7 +81,7 @@ impl Cluster {
         let of_site = |row: &&Row| row.group == Group::Sites && leaves_some(row);
         let stops = |row: &&Row| row.outcome.writes == Answer::No && leaves_some(row);
         let row = rows.iter().find(|row| Some(&row.lost) == lost);
-        let row = row.or(durability::first_loss(&rows).filter(|_| self.system.fails_over()));
+        let row = row.or(first_loss(&rows).filter(|_| self.system.fails_over()));
         let row = row.or(rows.iter().find(|row| row.is_split_brain));
         let row = row.or(rows.iter().filter(of_site).find(stops)).or(rows.iter().find(of_site));
         let run = row
@@ -251,20 +225,6 @@ impl Cluster {
         }
     }
 
-    /// The nodes that a loss takes down.
-    fn hit(&self, loss: Loss) -> Vec<usize> {
-        match loss {
-            Loss::Node(node) => Vec::from_iter((node < self.nodes.len()).then_some(node)),
-            Loss::Site(site) => self.at(Some(site)).collect(),
-            Loss::Link(..) | Loss::Isolation(_) => Vec::new(),
-        }
-    }
-
-    /// The nodes that steps take down, in order.
-    fn lost(&self, steps: &[Step]) -> Vec<usize> {
-        steps.iter().flat_map(|step| &step.losses).flat_map(|loss| self.hit(*loss)).collect()
-    }
-
     /// The nodes that alone have the write which the run of a single step loses; none if it loses none.
     fn sole_holders(&self, steps: &[Step], leader: Option<usize>) -> Vec<usize> {
         let holders =
@@ -302,9 +262,7 @@ impl Cluster {
                 let until = matches!(kind, FaultKind::Crash { amnesia: true, .. }).then(|| at(2 * SETTLE.0));
                 faults.push(FaultEntry::new(Fault { kind, from, until }, manner));
             };
-            // corosync does not lower its expected votes for a node that leaves.
-            let manner =
-                if step.clean && self.system != System::Corosync { Manner::Clean } else { Manner::Plain };
+            let manner = if step.clean { self.system.descriptor().model.shutdown } else { Manner::Plain };
             // What a lost leader has sent arrives first. Else only a voter that may not lead could have its last entry,
             // and in the model no other would fetch it from there.
             let has_crashes = step.losses.iter().any(|loss| !loss.is_cut());
@@ -331,20 +289,6 @@ impl Cluster {
             }
         }
         faults
-    }
-
-    /// The factor by which a run's time-outs are longer than usual, as operators set them between distant sites.
-    fn pace(&self) -> u64 {
-        self.latencies.iter().map(|latency| latency.delay.0.div_ceil(NEAR.0)).fold(1, u64::max)
-    }
-}
-
-impl Cast {
-    /// A value for each node of the cluster, in the order of the ids.
-    fn ordered<T: Clone>(&self, values: Vec<T>) -> Vec<T> {
-        let mut ordered = values.clone();
-        self.ids.iter().zip(values).for_each(|(id, value)| ordered[id.index()] = value);
-        ordered
     }
 }
 

@@ -2,7 +2,10 @@
 
 use super::figures::{keeps_writing, lost_writes};
 use super::*;
+use crate::model::{NodeId, Span};
+use crate::scenario::{Scenario, Words};
 use crate::survive::READY;
+use crate::survive::model::{Answer, Cluster, Loss, Step, System};
 use crate::survive::tests::random::clusters;
 use serde_json::json;
 

@@ -1,7 +1,8 @@
 //! Whether acknowledged writes are lost, in the cases that each system is known for.
 
 use super::ready;
-use crate::survive::{Answer, Cluster, System, answer};
+use crate::survive::answer;
+use crate::survive::model::{Answer, Cluster, System};
 use serde_json::{Value, json};
 
 /// A ready-made cluster with further options.

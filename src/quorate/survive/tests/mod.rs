@@ -5,9 +5,10 @@ mod plain;
 pub(super) mod random;
 mod systems;
 
-use super::finding::Verdict;
-use super::{Cluster, Loss, READY, Step, answer, rules};
 use crate::model::Lang;
+use crate::survive::model::finding::Verdict;
+use crate::survive::model::{Cluster, Loss, Step};
+use crate::survive::{READY, answer};
 use serde_json::{Value, json};
 
 fn ready(id: &str) -> &'static str {
@@ -47,7 +48,7 @@ fn a_node_that_is_cut_off_from_the_quorum_device_does_not_count_its_vote() {
     let device = json!({"name": "q", "site": "C", "arbiter": true});
     let document = json!({"system": "corosync", "nodes": ([&nodes[..], &[device]].concat())});
     let cluster = Cluster::from_value(&document).expect("a cluster");
-    let after = |losses| rules::of(&cluster).expect("a rule").judge(&[Step::lose(losses)]).verdict;
+    let after = |losses| cluster.rule().expect("a rule").judge(&[Step::lose(losses)]).verdict;
     assert_eq!(after(vec![Loss::Link(0, 2)]), Verdict::Writes);
     assert_eq!(after(vec![Loss::Link(0, 2), Loss::Node(1), Loss::Node(3)]), Verdict::OneSide);
 }

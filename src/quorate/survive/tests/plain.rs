@@ -1,6 +1,6 @@
 //! Each rule once more, node by node and without regard for speed.
 
-use crate::survive::{Answer, Cluster, Loss, Member, Step, System};
+use crate::survive::model::{Answer, Cluster, Loss, Member, Step, System};
 
 type Nodes = Vec<usize>;
 

@@ -2,8 +2,9 @@
 
 use super::plain::{subsets, writes};
 use crate::quorum::Stake;
-use crate::survive::rules::cassandra::LEVELS;
-use crate::survive::{Answer, Attribute, Cluster, Loss, Member, OptionKind, Row, Step, System};
+use crate::survive::model::{Answer, Attribute, Cluster, Loss, Member, OptionKind, Step, System};
+use crate::survive::systems::cassandra::rule::LEVELS;
+use crate::survive::table::Row;
 use serde_json::json;
 
 /// A linear congruential generator, so that a failure is the same everywhere.

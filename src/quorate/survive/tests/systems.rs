@@ -1,6 +1,7 @@
 //! Where a real system differs from the plain rule that it is known by.
 
-use crate::survive::{Cluster, System, answer};
+use crate::survive::answer;
+use crate::survive::model::{Cluster, System};
 use serde_json::{Value, json};
 
 /// A document with a node for each word, whose first letter is its site.

@@ -1,0 +1,48 @@
+//! The JSON interface, which reads a cluster and answers one question about it.
+
+use crate::model::Lang;
+use crate::scenario::{Place, Refusal, parse, words};
+use crate::survive::import::{Imported, import};
+use crate::survive::model::{Cluster, NODES_MAX, STEPS_MAX, Step};
+use serde_json::{Value, json};
+
+/// Answers for a cluster document or a configuration file, as JSON.
+///
+/// `options` is empty or a JSON object. It may have `lang`, and `steps` such as
+/// `[{"stop": ["db-1"]}, {"lose": ["east", "db-5"]}]`. With steps, the answer is what holds after them; without, it is
+/// that of [`Survey::to_json`](super::Survey::to_json).
+///
+/// # Errors
+/// If the cluster or the options are refused.
+pub fn answer(text: &str, options: &str) -> Result<Value, Refusal> {
+    let options = if options.trim().is_empty() { json!({}) } else { parse(options)? };
+    let options = Place::root(&options).fields(&["lang", "steps"])?;
+    let lang = options.get("lang").map(|place| place.choice(Lang::CODES)).transpose()?;
+    let lang = lang.map_or_else(Lang::default, |index| Lang::ALL[index]);
+    let Imported { cluster, notes, .. } = import(text)?;
+    let mut answer = match options.get("steps") {
+        Some(steps) => {
+            let steps = steps.items(0, STEPS_MAX)?;
+            let steps = steps.iter().map(|step| read_step(&cluster, step)).collect::<Result<Vec<_>, _>>()?;
+            cluster.after_json(&steps, lang)?
+        }
+        None => cluster.survey().to_json(&cluster, lang),
+    };
+    if let Some(all) = answer["notes"].as_array_mut() {
+        all.extend(notes.iter().map(|note| json!(note.get(lang))));
+    }
+    Ok(answer)
+}
+
+fn read_step(cluster: &Cluster, place: &Place<'_>) -> Result<Step, Refusal> {
+    let fields = place.fields(&["lose", "stop"])?;
+    let clean = fields.has("stop");
+    if clean {
+        fields.forbid("lose", words!("in a step of its own"))?;
+    }
+    let mut losses = Vec::new();
+    for name in fields.need(if clean { "stop" } else { "lose" }).items(1, NODES_MAX)? {
+        losses.extend(cluster.losses(name.word()).map_err(|refusal| name.refuse(refusal.expected))?);
+    }
+    Ok(Step { losses, clean })
+}

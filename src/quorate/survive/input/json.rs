@@ -1,0 +1,104 @@
+//! JSON among other text, such as the prompts of a shell.
+
+use super::source::{line_at, quoted, refuse_line};
+use crate::scenario::{Found, Refusal, Words, words};
+use serde::de::{DeserializeOwned, Deserializer, IgnoredAny, MapAccess, Visitor};
+use serde_json::Value;
+use std::fmt;
+
+/// The offset of the first line that opens an object, or a list of objects. A prompt such as `[root@db ~]#` does not.
+pub(in crate::survive) fn start(text: &str) -> Option<usize> {
+    let mut offset = 0;
+    for line in text.split_inclusive('\n') {
+        let trimmed = line.trim_start();
+        let rest = &text[offset + line.len() - trimmed.len()..];
+        let is_list = || rest.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with('{'));
+        if trimmed.starts_with('{') || is_list() {
+            return Some(text.len() - rest.len());
+        }
+        offset += line.len();
+    }
+    None
+}
+
+/// The offsets of the well-formed values that begin a line, up to the first that is broken, whose offset is the last.
+pub(in crate::survive) fn starts(text: &str) -> impl Iterator<Item = usize> {
+    std::iter::successors(start(text), |&at| {
+        let mut values = serde_json::Deserializer::from_str(&text[at..]).into_iter::<IgnoredAny>();
+        values.next()?.ok()?;
+        let end = at + values.byte_offset();
+        start(&text[end..]).map(|next| end + next)
+    })
+}
+
+/// The keys of the object with which a text begins, as far as it can be read.
+pub(in crate::survive) fn keys(text: &str) -> Vec<String> {
+    struct Keys<'a>(&'a mut Vec<String>);
+
+    impl<'de> Visitor<'de> for Keys<'_> {
+        type Value = ();
+
+        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+            f.write_str("an object")
+        }
+
+        fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
+            while let Some(key) = map.next_key()? {
+                self.0.push(key);
+                map.next_value::<IgnoredAny>()?;
+            }
+            Ok(())
+        }
+    }
+
+    let mut keys = Vec::new();
+    // The keys before a mistake still tell the format, whose reader then names the mistake.
+    let _ = serde_json::Deserializer::from_str(text).deserialize_map(Keys(&mut keys));
+    keys
+}
+
+/// Reads the value at `start`, whatever follows it.
+pub(in crate::survive) fn parse(text: &str, start: usize) -> Result<Value, Refusal> {
+    parse_as(text, start).map(|(value, _)| value)
+}
+
+/// Reads the value at `start`, and gives the offset of its end.
+pub(in crate::survive) fn parse_as<T: DeserializeOwned>(
+    text: &str,
+    start: usize,
+) -> Result<(T, usize), Refusal> {
+    let mut values = serde_json::Deserializer::from_str(&text[start..]).into_iter();
+    let (line, found) = match values.next() {
+        Some(Ok(value)) => return Ok((value, start + values.byte_offset())),
+        Some(Err(error)) if !error.is_eof() => {
+            let line = line_at(text, start) + error.line().saturating_sub(1);
+            let found = if error.is_data() {
+                words!("more values than a cluster can have")
+            } else {
+                let all = text[start..].lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
+                // A whole file may stand on one line.
+                let near = (0..=error.column().saturating_sub(20)).rfind(|&at| all.is_char_boundary(at));
+                words!("text that is broken near {near}", near = quoted(all[near.unwrap_or(0)..].trim()))
+            };
+            (line, found)
+        }
+        _ => (line_at(text, text.trim_end().len()), words!("text that ends too early")),
+    };
+    Err(refuse_line(line, words!("a part of a complete, well-formed object"), found))
+}
+
+/// The refusal of the field at `path`, which is missing if its value is `null`.
+pub(in crate::survive) fn refuse(path: String, expected: Words, value: &Value) -> Refusal {
+    let found = if value.is_null() { Found::Nothing } else { Found::Value(quoted(&value.to_string())) };
+    Refusal { path, expected, found }
+}
+
+/// The items of a list; none for any other value.
+pub(in crate::survive) fn items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// Whether any of the `wanted` keys is present.
+pub(in crate::survive) fn has_any(keys: &[String], wanted: &[&str]) -> bool {
+    keys.iter().any(|key| wanted.contains(&key.as_str()))
+}

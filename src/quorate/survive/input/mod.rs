@@ -1,0 +1,44 @@
+//! What the importers of all systems share.
+
+crate::model::translations!(crate::survive::input);
+
+pub(super) mod changes;
+pub(super) mod json;
+pub(super) mod lists;
+pub(super) mod names;
+pub(super) mod settings;
+pub(super) mod source;
+
+use crate::scenario::{Refusal, Words};
+use crate::survive::model::Cluster;
+
+/// How a format is recognised.
+#[derive(Clone, Copy)]
+pub(super) enum Sign {
+    /// By whether a text has a characteristic line.
+    Line(fn(&str) -> bool),
+    /// JSON or JavaScript, by the text and its top-level keys. Next to another format, it is recognised by `key`.
+    Object { key: &'static str, test: fn(&str, &[String]) -> bool },
+}
+
+type Reader = fn(&str, &mut Vec<Words>) -> Result<Cluster, Refusal>;
+
+/// A configuration file or command output.
+pub(super) struct Format {
+    /// If a text matches several formats, the one with the lowest rank is read. No two have the same rank.
+    pub rank: u8,
+    pub sign: Sign,
+    /// Whether a text is a file of this system that does not describe a cluster by itself.
+    pub is_part: fn(&str) -> bool,
+    pub read: Reader,
+    /// Whether the text may contain passwords, so that no message may quote it.
+    pub is_private: bool,
+    /// Whether the text may exceed the usual size limit.
+    pub is_large: bool,
+}
+
+impl Format {
+    pub const fn new(rank: u8, sign: Sign, read: Reader) -> Self {
+        Self { rank, sign, is_part: |_| false, read, is_private: false, is_large: false }
+    }
+}

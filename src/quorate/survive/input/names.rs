@@ -1,0 +1,137 @@
+//! Names for nodes and sites that give no address away.
+//!
+//! The test is by shape and errs on the side of privacy: a harmless name that looks like an address is replaced too.
+
+use super::source::is_invisible;
+use crate::survive::model::{Member, NAME_MAX};
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::Ipv6Addr;
+
+/// The greatest length of a name, in characters, less room for the number that tells equal names apart.
+const LENGTH_MAX: usize = NAME_MAX - 6;
+
+/// The length from which a run of hexadecimal digits is taken for an id. An IPv4 address in hexadecimal has 8.
+const HEX_MIN: usize = 8;
+
+/// The length from which a word is taken for a key, or for an address in Bech32.
+const KEY_MIN: usize = 32;
+
+/// Gives each node its final name. Its present name is the one from the file: a name, a host, a URL or nothing. If
+/// that says nothing without the address, or the same as another's, the node is called `numbered(index)`.
+pub(in crate::survive) fn assign(nodes: &mut [Member], numbered: impl Fn(usize) -> String) {
+    let wishes: Vec<_> = nodes.iter().map(|node| public(&node.name)).collect();
+    let mut counts = BTreeMap::new();
+    for wish in wishes.iter().flatten() {
+        *counts.entry(wish.clone()).or_insert(0) += 1;
+    }
+    counts.retain(|_, count| *count == 1);
+    let mut taken: BTreeSet<String> = counts.keys().cloned().collect();
+    for (index, (node, wish)) in nodes.iter_mut().zip(wishes).enumerate() {
+        let wish = wish.filter(|wish| counts.contains_key(wish));
+        node.name = wish.unwrap_or_else(|| unique(&numbered(index), &mut taken));
+    }
+}
+
+/// Takes a name, with a number after it if it is taken already.
+pub(in crate::survive) fn unique(name: &str, taken: &mut BTreeSet<String>) -> String {
+    let (mut free, mut number) = (name.to_owned(), 1);
+    while !taken.insert(free.clone()) {
+        number += 1;
+        free = format!("{name}-{number}");
+    }
+    free
+}
+
+/// What may be shown of a name, if anything.
+pub(in crate::survive) fn public(name: &str) -> Option<String> {
+    let printable: String =
+        name.chars().filter(|&c| !is_invisible(c) && (!c.is_control() || c.is_whitespace())).collect();
+    // Commas separate the names on a command line, and backticks quote them in sentences.
+    let words = printable
+        .split(|c: char| c.is_whitespace() || matches!(c, ',' | '`'))
+        .filter(|word| !word.is_empty());
+    let name = words.map(public_word).collect::<Option<Vec<_>>>()?.join(" ");
+    let name = name.chars().take(LENGTH_MAX).collect::<String>().trim_end().to_owned();
+    (name.contains(char::is_alphabetic) && name != "localhost" && !has_ipv4(&name)).then_some(name)
+}
+
+/// A word without its scheme, domain, port and path; nothing if it is an address or a key.
+fn public_word(word: &str) -> Option<&str> {
+    let (is_url, host) = word.split_once("://").map_or((false, word), |(_, rest)| (true, rest));
+    let is_key = |run: &str| run.len() >= KEY_MIN;
+    if has_ipv4(host)
+        || host.matches(':').count() > 1
+        || is_url && host.contains('@')
+        || host.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '+' | '/' | '=')).any(is_key)
+    {
+        return None;
+    }
+    let host = host.strip_prefix("www.").unwrap_or(host);
+    let has_domain = host.split('.').skip(1).any(|label| label.starts_with(char::is_alphabetic));
+    let ends = |c| c == ':' || is_url && c == '/' || has_domain && matches!(c, '.' | '@');
+    let label = host.split(ends).next()?;
+    let is_id = |run: &str| run.len() >= HEX_MIN && run.contains(|c: char| c.is_ascii_digit());
+    let is_ipv6 = |rest: &str| rest.replace('-', ":").parse::<Ipv6Addr>().is_ok();
+    let mut tails = label.match_indices('-').take(8).map(|(at, _)| &label[at + 1..]);
+    let is_address =
+        label.split(|c: char| !c.is_ascii_hexdigit()).any(is_id) || is_ipv6(label) || tails.any(is_ipv6);
+    (!is_address).then_some(label)
+}
+
+/// Whether three octets follow each other, as in `10.0.0.1`, `ip-10-0-0-1` and `node_168_1_20`.
+fn has_ipv4(text: &str) -> bool {
+    text.split(|c: char| !c.is_ascii_digit() && !matches!(c, '.' | '-' | '_' | ' ')).any(|run| {
+        let octets: Vec<bool> =
+            run.split(['.', '-', '_', ' ']).map(|part| part.parse::<u8>().is_ok()).collect();
+        octets.windows(3).any(|three| three == [true; 3])
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_kept_and_hosts_are_cut_to_their_first_label() {
+        for (name, shown) in [
+            ("fra-1", "fra-1"),
+            ("node.1", "node.1"),
+            ("节点一", "节点一"),
+            ("db-1.prod.example.com:27017", "db-1"),
+            ("https://etcd-a.example.com:2380/x", "etcd-a"),
+            ("rs0-shard-00-01.example.net", "rs0-shard-00-01"),
+            (" Big\u{202e}  Stake, www.stake.example\n", "Big Stake stake"),
+        ] {
+            assert_eq!(public(name).as_deref(), Some(shown));
+        }
+    }
+
+    #[test]
+    fn addresses_in_disguise_are_dropped() {
+        for name in [
+            "10.0.0.1:27017",
+            "ip-10-0-0-1.ec2.internal",
+            "node_192_168_1_20",
+            "10.0.0.1.nip.io",
+            "[2001:db8::1]:2888",
+            "pod-2001-db8--1",
+            "ip-0a000001",
+            "8e9e05c52164694d",
+            "https://root:secret@db.example.com",
+            "cosmosvaloper1qqqsyqcyq5rqwzqfpg9scrgwpugpzysn",
+            "mine: QUJDREVGR0hJSktMTU5PUFFS+1RVVldYWVo/YmNkZWY=",
+            "localhost:27018",
+            "",
+        ] {
+            assert_eq!(public(name), None, "{name}");
+        }
+    }
+
+    #[test]
+    fn equal_names_are_numbered_around_those_that_are_taken() {
+        let mut nodes = ["db.east.example", "db.west.example", "node-1", &"x-".repeat(90)].map(Member::new);
+        assign(&mut nodes, |index| format!("node-{}", index + 1));
+        assert_eq!([&nodes[0].name, &nodes[1].name, &nodes[2].name], ["node-1-2", "node-2", "node-1"]);
+        assert_eq!(nodes[3].name.len(), LENGTH_MAX);
+    }
+}

@@ -1,0 +1,133 @@
+//! A file's text without the marks of terminals and editors, and its numbered lines.
+
+use crate::scenario::{Found, Refusal, Words, clipped, words};
+use std::borrow::Cow;
+
+/// A part of a line, with the line's number.
+#[derive(Clone, Copy)]
+pub(in crate::survive) struct Line<'a> {
+    /// The number of the line, from 1.
+    pub number: usize,
+    /// The part that is being read.
+    pub text: &'a str,
+}
+
+impl Line<'_> {
+    /// The refusal of this text.
+    pub fn refuse(self, expected: Words) -> Refusal {
+        refuse_line(self.number, expected, quoted(self.text))
+    }
+
+    /// The note that this setting is left out.
+    pub fn not_modelled(self) -> Words {
+        words!(
+            "Line {line}: {setting} is not modelled, so the real cluster may behave differently.",
+            line = self.number,
+            setting = quoted(self.text)
+        )
+    }
+
+    /// Whether this is the prompt of a shell with its command, or the name of a file as `head` prints it.
+    pub fn is_prompt(self) -> bool {
+        let before = self.text.split_once(['$', '#', '>', '%']).map_or("", |(before, _)| before);
+        let is_place = before.contains('@')
+            || !before.contains(':')
+                && ["bash-", "sh-", "/", "~"].iter().any(|start| before.starts_with(start));
+        ["$ ", "> ", "% ", "❯ ", "➜ ", "PS ", "C:\\", "[zk:", "==> "]
+            .iter()
+            .any(|start| self.text.starts_with(start))
+            || is_place && !before.contains('=') && before.split_whitespace().count() <= 2
+    }
+
+    /// The refusal of a setting that no answer can leave out.
+    pub fn refuse_setting(self) -> Refusal {
+        self.refuse(words!("a setting whose effect on the quorum is modelled"))
+    }
+
+    /// Reads `digits`, a part of this line.
+    pub fn whole_number(self, digits: &str) -> Result<u64, Refusal> {
+        let refuse = |_| self.refuse(words!("a setting with a whole number"));
+        digits.trim().parse().map_err(refuse)
+    }
+}
+
+/// The note that lines which look like configuration were not used, if there are any.
+pub(in crate::survive) fn left_out<'a>(lines: impl IntoIterator<Item = Line<'a>>) -> Option<Words> {
+    let mut lines = lines.into_iter();
+    let (line, text) = lines.next().map(|first| (first.number, quoted(first.text)))?;
+    Some(match lines.last() {
+        None => words!("Line {line}: {text} is left out of the answer.", line, text),
+        Some(last) => words!(
+            "Line {line}: {text} is left out of the answer, as are others up to line {last}.",
+            line,
+            text,
+            last = last.number
+        ),
+    })
+}
+
+/// The refusal of the line with this number.
+pub(in crate::survive) fn refuse_line(number: usize, expected: Words, found: Words) -> Refusal {
+    Refusal { path: format!("line {number}"), expected, found: Found::Value(found) }
+}
+
+/// A piece of the file, as it is shown in a sentence.
+pub(in crate::survive) fn quoted(text: &str) -> Words {
+    Words::each(|_| format!("`{}`", clipped(text)))
+}
+
+/// The lines that are not blank, trimmed.
+pub(in crate::survive) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
+    let all = text.lines().zip(1..).map(|(text, number)| Line { number, text: text.trim() });
+    all.filter(|line| !line.text.is_empty())
+}
+
+/// The number of the line that holds the byte at `offset`.
+pub(in crate::survive) fn line_at(text: &str, offset: usize) -> usize {
+    1 + text.bytes().take(offset).filter(|&byte| byte == b'\n').count()
+}
+
+/// A part that begins at `offset`, after as many empty lines as keep its lines' numbers.
+pub(in crate::survive) fn in_place(text: &str, offset: usize, part: &str) -> String {
+    "\n".repeat(line_at(text, offset) - 1) + part
+}
+
+/// Whether a character has no width: a byte order mark, a soft hyphen or a mark of direction.
+pub(in crate::survive) fn is_invisible(c: char) -> bool {
+    matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')
+}
+
+/// The text without colour codes and invisible characters, with plain spaces and line feeds. Lines keep their numbers.
+pub(in crate::survive) fn plain(text: &str) -> Cow<'_, str> {
+    let is_odd_space = |c: char| c.is_whitespace() && !c.is_ascii();
+    let is_dropped = |c: char| is_invisible(c) || matches!(c, '\0' | '\x1a');
+    if !text.contains(|c| matches!(c, '\r' | '\x1b') || is_odd_space(c) || is_dropped(c)) {
+        return Cow::Borrowed(text);
+    }
+    let mut out = String::with_capacity(text.len());
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        match c {
+            '\x1b' if chars.next_if_eq(&'[').is_some() => {
+                while chars.next_if(|c| (' '..='?').contains(c)).is_some() {}
+                chars.next_if(|c| ('@'..='~').contains(c));
+            }
+            '\r' if ends_line(chars.clone()) => {}
+            '\r' => out.push('\n'),
+            _ if is_dropped(c) => {}
+            _ if is_odd_space(c) => out.push(' '),
+            _ => out.push(c),
+        }
+    }
+    Cow::Owned(out)
+}
+
+/// Whether a line feed follows a carriage return. A terminal within a terminal puts a second return between them.
+fn ends_line(mut rest: impl Iterator<Item = char>) -> bool {
+    matches!((rest.next(), rest.next()), (Some('\n'), _) | (Some('\r'), Some('\n')))
+}
+
+/// The refusal of the file as a whole.
+pub(in crate::survive) fn whole(expected: Words, found: Words) -> Refusal {
+    Refusal { path: String::new(), expected, found: Found::Value(found) }
+}

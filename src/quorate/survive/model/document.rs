@@ -1,0 +1,221 @@
+//! Reads and writes the document that describes a cluster.
+
+use super::{Cluster, Latency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
+use crate::model::Span;
+use crate::quorum::Stake;
+use crate::scenario::{Fields, Place, Refusal, TITLE_MAX, parse, version, words};
+use serde_json::{Map, Value, json};
+
+const FIELDS: &[&str] = &["title", "system", "nodes", "sites", "latencies", "options", "version", "$schema"];
+const NODE_FIELDS: &[&str] = &[
+    "name", "site", "votes", "arbiter", "learner", "observer", "started", "priority", "group", "rack", "id",
+];
+pub(in crate::survive) const DELAY_MAX: Span = Span::ms(10_000);
+/// MongoDB's own limit.
+pub(in crate::survive) const PRIORITY_MAX: f64 = 1_000.0;
+
+impl Cluster {
+    /// Reads a cluster document.
+    ///
+    /// # Errors
+    /// If the text is not JSON, or as [`Cluster::from_value`].
+    pub fn from_json(text: &str) -> Result<Self, Refusal> {
+        Self::from_value(&parse(text)?)
+    }
+
+    /// Reads a cluster document that has been parsed.
+    ///
+    /// # Errors
+    /// If a field is unknown or wrong, or as [`Cluster::check`].
+    pub fn from_value(value: &Value) -> Result<Self, Refusal> {
+        let fields = Place::root(value).fields(FIELDS)?;
+        fields.get("version").as_ref().map(version).transpose()?;
+        let mut cluster = Self::new(system(&fields.need("system"))?, Vec::new());
+        cluster.title = fields.get("title").map_or(Ok(""), |place| place.text(TITLE_MAX))?.to_owned();
+        for site in fields.get("sites").map_or(Ok(Vec::new()), |sites| sites.items(0, SITES_MAX))? {
+            cluster.sites.push(site.text(NAME_MAX)?.to_owned());
+        }
+        for node in fields.need("nodes").items(1, cluster.system.nodes_max())? {
+            let node = member(&node.fields(NODE_FIELDS)?, &mut cluster.sites, fields.has("sites"))?;
+            cluster.nodes.push(node);
+        }
+        let links = SITES_MAX * (SITES_MAX + 1) / 2;
+        for item in fields.get("latencies").map_or(Ok(Vec::new()), |list| list.items(0, links))? {
+            cluster.latencies.push(latency(&item, &cluster.sites)?);
+        }
+        if let Some(place) = fields.get("options") {
+            cluster.options = options(&place, cluster.system)?;
+        }
+        cluster.check().map(|()| cluster)
+    }
+
+    /// The document of the cluster, without the fields that have their default.
+    #[must_use]
+    pub fn to_value(&self) -> Value {
+        let nodes: Vec<Value> = self.nodes.iter().map(|node| self.node_value(node)).collect();
+        let mut document = json!({"system": self.system.id(), "nodes": nodes});
+        if !self.title.is_empty() {
+            document["title"] = json!(self.title);
+        }
+        let mut named = Vec::new();
+        for site in self.nodes.iter().filter_map(|node| node.site) {
+            if !named.contains(&site) {
+                named.push(site);
+            }
+        }
+        if !named.into_iter().eq(0..self.sites.len()) {
+            document["sites"] = json!(self.sites);
+        }
+        if !self.latencies.is_empty() {
+            let written = |latency: &Latency| {
+                let between = latency.between.map(|site| self.sites.get(site));
+                json!({"between": between, "delay": number(latency.delay.as_ms())})
+            };
+            document["latencies"] = self.latencies.iter().map(written).collect();
+        }
+        if !self.options.is_empty() {
+            document["options"] = self.options.clone().into();
+        }
+        document
+    }
+
+    /// The document laid out for a file, with a line for each node and its name first.
+    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
+    pub(crate) fn to_text(&self) -> String {
+        let line = |value: &Value| {
+            let Some(object) = value.as_object() else { return value.to_string() };
+            let mut fields: Vec<_> = object.iter().collect();
+            fields.sort_by_key(|(name, _)| NODE_FIELDS.iter().position(|known| known == name));
+            let fields = fields.iter().map(|(name, value)| format!("{}: {value}", json!(name)));
+            format!("{{{}}}", fields.collect::<Vec<_>>().join(", "))
+        };
+        let document = self.to_value();
+        let fields = FIELDS.iter().filter_map(|name| {
+            let value = document.get(name)?;
+            Some(match value.as_array().filter(|_| *name != "sites") {
+                Some(items) => {
+                    let items: Vec<String> = items.iter().map(line).collect();
+                    format!("  \"{name}\": [\n    {}\n  ]", items.join(",\n    "))
+                }
+                None => format!("  \"{name}\": {}", line(value)),
+            })
+        });
+        format!("{{\n{}\n}}\n", fields.collect::<Vec<_>>().join(",\n"))
+    }
+
+    fn node_value(&self, node: &Member) -> Value {
+        let fields = [
+            ("name", Some(json!(node.name))),
+            ("site", node.site.map(|site| json!(self.sites.get(site)))),
+            ("votes", (node.votes.get() != 1).then(|| node.votes.to_json())),
+            ("arbiter", node.arbiter.then_some(Value::Bool(true))),
+            ("learner", node.learner.then_some(Value::Bool(true))),
+            ("started", (!node.started).then_some(Value::Bool(false))),
+            ("priority", (node.priority != 1.0).then(|| number(node.priority))),
+            ("group", node.group.map(|group| Stake::from(group).to_json())),
+            ("rack", (!node.rack.is_empty()).then(|| json!(node.rack))),
+            ("id", node.id.map(|id| Stake::from(id).to_json())),
+        ];
+        Value::Object(
+            fields.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect(),
+        )
+    }
+}
+
+/// A number, without a fraction if it is whole.
+fn number(number: f64) -> Value {
+    if number.fract() == 0.0 { json!(number as i64) } else { json!(number) }
+}
+
+fn system(place: &Place<'_>) -> Result<System, Refusal> {
+    let aliases =
+        System::ALL.iter().flat_map(|system| system.profile().aliases.iter().map(|id| (*id, *system)));
+    let all = System::ALL.iter().map(|system| (system.id(), *system)).chain(aliases);
+    let (names, systems): (Vec<_>, Vec<_>) = all.unzip();
+    let found = names.iter().position(|name| name.eq_ignore_ascii_case(place.word()));
+    Ok(systems[found.map_or_else(|| place.choice(&names), Ok)?])
+}
+
+/// Reads a node. Its site is added to the `sites`, unless the document has listed them.
+fn member(fields: &Fields<'_>, sites: &mut Vec<String>, are_listed: bool) -> Result<Member, Refusal> {
+    let flag = |name| fields.get(name).map(|place| place.flag()).transpose();
+    let id = |name| fields.get(name).map(|place| whole(&place, u64::MAX.into())).transpose();
+    let mut node = Member::new(fields.need("name").text(NAME_MAX)?);
+    if let Some(place) = fields.get("site") {
+        let name = place.text(NAME_MAX)?;
+        if !are_listed && !sites.iter().any(|site| site == name) {
+            if sites.len() == SITES_MAX {
+                return Err(place.refuse(words!("one of at most {SITES_MAX} sites", SITES_MAX)));
+            }
+            sites.push(name.to_owned());
+        }
+        node.site = Some(site(&place, sites)?);
+    }
+    if let Some(place) = fields.get("votes") {
+        node.votes = Stake::new(whole(&place, Stake::MAX.get())?);
+    }
+    if fields.has("learner") {
+        fields.forbid("observer", repeated("learner"))?;
+    }
+    node.arbiter = flag("arbiter")?.unwrap_or(false);
+    node.learner = flag("learner")?.or(flag("observer")?).unwrap_or(false);
+    node.started = flag("started")?.unwrap_or(true);
+    node.priority = fields.get("priority").map_or(Ok(1.0), |place| place.decimal(0.0, PRIORITY_MAX))?;
+    node.group = id("group")?.map(|group| group as u64);
+    node.id = id("id")?.map(|id| id as u64);
+    node.rack = fields.get("rack").map_or(Ok(""), |place| place.text(NAME_MAX))?.to_owned();
+    Ok(node)
+}
+
+fn repeated(other: &str) -> crate::scenario::Words {
+    words!("left out, as it is another name for `{other}`", other)
+}
+
+/// Reads a whole number, which may be written as a text.
+pub(in crate::survive) fn whole(place: &Place<'_>, most: u128) -> Result<u128, Refusal> {
+    let read = place.value().and_then(Stake::from_json).map(Stake::get);
+    read.filter(|number| *number <= most)
+        .ok_or_else(|| place.refuse(words!("a whole number from 0 to {most}", most)))
+}
+
+/// Reads a flag, also in the form that configuration files have.
+pub(in crate::survive) fn switch(place: &Place<'_>) -> Result<bool, Refusal> {
+    whole(place, 1).map(|number| number == 1).or_else(|_| place.flag())
+}
+
+fn site(place: &Place<'_>, sites: &[String]) -> Result<usize, Refusal> {
+    place.choice(&sites.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+fn latency(place: &Place<'_>, sites: &[String]) -> Result<Latency, Refusal> {
+    let fields = place.fields(&["between", "delay"])?;
+    let ends = fields.need("between").items(2, 2)?;
+    let between = [site(&ends[0], sites)?, site(&ends[1], sites)?];
+    Ok(Latency { between, delay: fields.need("delay").span(Span(0), DELAY_MAX)? })
+}
+
+/// Gives the options their usual names and forms. The system's rule judges their values.
+fn options(place: &Place<'_>, system: System) -> Result<Map<String, Value>, Refusal> {
+    let given = place.value().and_then(Value::as_object);
+    let given = given.ok_or_else(|| place.refuse(words!("an object")))?;
+    let fields = place.fields(&given.keys().map(String::as_str).collect::<Vec<_>>())?;
+    let mut options = Map::new();
+    for (name, value) in given {
+        let alias = system.profile().option_aliases.iter().find(|(alias, _)| alias == name);
+        let (id, place) = (alias.map_or(name.as_str(), |(_, id)| id), fields.need(name));
+        let value = match system.options().iter().find(|option| option.id == id).map(|option| option.kind) {
+            Some(OptionKind::Flag) => switch(&place)?.into(),
+            Some(OptionKind::Choice(choices)) => {
+                let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+                let choice = choices.iter().find(|choice| choice.eq_ignore_ascii_case(&text));
+                choice.map_or_else(|| value.clone(), |choice| json!(choice))
+            }
+            Some(OptionKind::Number | OptionKind::PerSite) | None => value.clone(),
+        };
+        if alias.is_some() && (given.contains_key(id) || options.contains_key(id)) {
+            return Err(place.refuse(repeated(id)));
+        }
+        options.insert(id.to_owned(), value);
+    }
+    Ok(options)
+}

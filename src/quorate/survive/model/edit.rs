@@ -1,0 +1,164 @@
+//! Changes to a cluster: another system, one more node, or sites for its nodes.
+
+use super::check::refusal;
+use super::profile::{Arbiters, Service};
+use super::{Attribute, Cluster, Member, NAME_MAX, System};
+use crate::quorum::Stake;
+use crate::scenario::{Refusal, words};
+use serde_json::json;
+
+impl Cluster {
+    /// The same nodes and sites under another system, without the fields and options that it lacks, and with the
+    /// arbiters that it needs.
+    #[must_use]
+    pub fn with_system(&self, system: System) -> Self {
+        if system == self.system {
+            return self.clone();
+        }
+        let (mut voters, mut arbiters) = (0, 0);
+        let mut nodes = Vec::new();
+        // Nodes without weight become learners, unless that would leave none to lead.
+        let has_leader = self.nodes.iter().any(Member::can_lead);
+        for old in &self.nodes {
+            let mut node = Member { site: old.site, started: old.started, ..Member::new(old.name.as_str()) };
+            if system.has(Attribute::Votes) && !system.has(Attribute::Group) {
+                node.votes = old.votes.min(system.votes_max());
+            }
+            node.learner = system.has(Attribute::Learner) && old.weight() == 0 && has_leader;
+            node.learner |= system.profile().voters_max == Some(voters);
+            // corosync has one quorum device at most, and a store or a controller is one node.
+            let has_room = matches!(system.profile().arbiters, Arbiters::Voters | Arbiters::Monitors(_))
+                || arbiters == 0;
+            node.arbiter = system.has(Attribute::Arbiter) && old.arbiter && !node.learner && has_room;
+            voters += usize::from(!node.learner);
+            arbiters += usize::from(node.arbiter);
+            nodes.push(node);
+        }
+        let mut cluster = Self { system, nodes, options: serde_json::Map::new(), ..self.clone() };
+        if system.fails_over() {
+            cluster.complete_failover();
+        }
+        if system.has_token_ring() {
+            let sizes = (0..self.sites.len()).map(|site| self.at(Some(site)).count());
+            let smallest = sizes.chain([self.at(None).count()]).filter(|size| *size > 0).min();
+            cluster.options.insert("replication".into(), json!(smallest.unwrap_or(1).min(3)));
+        }
+        cluster
+    }
+
+    /// Adds the sentinels, the store or the controller if there is none, and starts what the system cannot be without.
+    pub(in crate::survive) fn complete_failover(&mut self) {
+        let (stem, count) = match self.system.profile().arbiters {
+            Arbiters::Controller(name) => (name, 1),
+            Arbiters::Monitors(stem) => (stem, 3),
+            Arbiters::Voters | Arbiters::Device(_) => ("", 0),
+        };
+        for _ in 0..if self.nodes.iter().any(|node| node.arbiter) { 0 } else { count } {
+            let name =
+                if count == 1 && self.loss(stem).is_err() { stem.into() } else { self.fresh_name(stem) };
+            self.nodes.push(Member { arbiter: true, ..Member::new(name) });
+        }
+        let has_server = self.nodes.iter().any(|node| node.started && !node.arbiter);
+        for node in &mut self.nodes {
+            node.started |= if node.arbiter { count == 1 } else { !has_server };
+        }
+    }
+
+    /// The cluster with one more node, the last, which is named like its neighbours at that site.
+    ///
+    /// It may fail [`Cluster::check`]: at a limit, or with options of corosync that need an even number of votes.
+    #[must_use]
+    pub fn add(&self, site: Option<usize>) -> Self {
+        let is_plain = |node: &&Member| !node.arbiter;
+        let neighbour = self.at(site).map(|node| &self.nodes[node]).filter(is_plain).last();
+        let mut node = Member { site, ..Member::new(self.fresh_name(&self.stem(site, neighbour))) };
+        if let Some(last) = self.nodes.iter().filter_map(|node| node.group).max() {
+            node.group = neighbour.and_then(|node| node.group).or(Some(last.saturating_add(1)));
+        }
+        if self.nodes.iter().any(|node| node.id.is_some()) {
+            let ids: Vec<u64> = (0..self.nodes.len()).map(|node| self.id_of(node)).collect();
+            let next = ids.iter().max().and_then(|id| id.checked_add(1));
+            node.id = next.or_else(|| (1..u64::MAX).find(|id| !ids.contains(id)));
+        }
+        node.rack = neighbour.map(|node| node.rack.clone()).unwrap_or_default();
+        let voters = self.nodes.iter().filter(|node| node.weight() > 0).count();
+        node.learner = self.system.profile().voters_max.is_some_and(|most| voters >= most);
+        if self.system.service() == Service::Blocks {
+            // One unit of power would be nothing beside real stakes.
+            let mut powers: Vec<Stake> = self.nodes.iter().map(|node| node.votes).collect();
+            powers.sort_unstable();
+            node.votes = powers.get(powers.len() / 2).map_or(node.votes, |median| node.votes.max(*median));
+        }
+        let mut cluster = self.clone();
+        cluster.nodes.push(node);
+        cluster
+    }
+
+    /// Puts nodes at a site, which is added if it is new: `east=db-1,db-2`.
+    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
+    pub(crate) fn assign(&mut self, assignment: &str) -> Result<(), Refusal> {
+        let refuse = |found: &str, expected| refusal("--site", found, expected);
+        let (site, names) = assignment
+            .split_once('=')
+            .ok_or_else(|| refuse(assignment, words!("a site and its nodes, such as east=db-1,db-2")))?;
+        let index = self.sites.iter().position(|other| other == site.trim()).unwrap_or(self.sites.len());
+        if index == self.sites.len() {
+            self.sites.push(site.trim().to_owned());
+        }
+        for name in names.split(',').map(str::trim) {
+            let node = self.nodes.iter().position(|node| node.name == name);
+            let node =
+                node.ok_or_else(|| refuse(name, words!("a node ({nodes})", nodes = self.node_names(name))))?;
+            if self.nodes[node].site.replace(index).is_some_and(|before| before != index) {
+                return Err(refuse(name, words!("a node without a site, as a node cannot be in two")));
+            }
+        }
+        Ok(())
+    }
+
+    /// What the name of a new node has before its number.
+    fn stem(&self, site: Option<usize>, neighbour: Option<&Member>) -> String {
+        let stem = |node: &Member| node.name.trim_end_matches(|c: char| c.is_ascii_digit()).to_owned();
+        let numbered = |node: &Member| Some(stem(node)).filter(|stem| *stem != node.name);
+        let mut plain = self.nodes.iter().filter(|node| !node.arbiter);
+        let first = plain.next().and_then(numbered);
+        let common = first.filter(|first| plain.all(|node| stem(node) == *first));
+        let of_site = site.and_then(|site| self.sites.get(site)).map(|name| {
+            let letters: String = name.chars().filter(|c| c.is_alphanumeric()).take(3).collect();
+            format!("{}-", letters.to_lowercase())
+        });
+        let stem = neighbour.and_then(numbered).or(common).or(of_site.filter(|stem| stem.len() > 1));
+        stem.map_or_else(|| "node-".into(), |stem| stem.chars().take(NAME_MAX - 4).collect())
+    }
+
+    /// The first name of this stem and a number that no node, site or rack has.
+    pub(in crate::survive) fn fresh_name(&self, stem: &str) -> String {
+        let is_free = |name: &String| {
+            !self.sites.contains(name)
+                && self.nodes.iter().all(|node| node.name != *name && node.rack != *name)
+        };
+        (1..u32::MAX).map(|number| format!("{stem}{number}")).find(is_free).unwrap_or_default()
+    }
+
+    /// The nodes at a site, or those without one.
+    pub(in crate::survive) fn at(&self, site: Option<usize>) -> impl Iterator<Item = usize> {
+        (0..self.nodes.len()).filter(move |node| self.nodes[*node].site == site)
+    }
+
+    /// Whether any node with a vote runs.
+    pub(in crate::survive) fn has_started(&self) -> bool {
+        self.nodes.iter().any(|node| node.started && node.weight() > 0)
+    }
+
+    /// corosync's id of a node.
+    pub(in crate::survive) fn id_of(&self, node: usize) -> u64 {
+        self.nodes[node].id.unwrap_or(node as u64 + 1)
+    }
+}
+
+impl Member {
+    /// The votes that count: a learner has none.
+    pub(in crate::survive) const fn weight(&self) -> u128 {
+        if self.learner { 0 } else { self.votes.get() }
+    }
+}

@@ -1,0 +1,189 @@
+//! What a cluster can lose, and the names of those things.
+
+use super::check::refusal;
+use super::{Cluster, Member, Outcome};
+use crate::scenario::{Refusal, Words, words};
+
+/// What stands between the two sites in the name of a link. The first is the one that is written.
+const BETWEEN: [&str; 3] = ["..", "~", "–"];
+
+/// The most names of nodes that a refusal lists.
+const LISTED_MAX: usize = 12;
+
+/// Something that fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Loss {
+    /// A node, by its index in [`Cluster::nodes`].
+    Node(usize),
+    /// Every node of a site, by its index in [`Cluster::sites`].
+    Site(usize),
+    /// The link between two sites, in both directions. Both still reach every other site.
+    Link(usize, usize),
+    /// All links of a node, which goes on running. It counts only in Redis, MySQL, Patroni and Kafka.
+    Isolation(usize),
+}
+
+impl Loss {
+    /// Whether it takes links, and no nodes.
+    pub(in crate::survive) const fn is_cut(self) -> bool {
+        matches!(self, Self::Link(..) | Self::Isolation(_))
+    }
+}
+
+/// Losses that happen at once.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Step {
+    /// What is lost.
+    pub losses: Vec<Loss>,
+    /// Whether the nodes announce that they leave, instead of crashing.
+    pub clean: bool,
+}
+
+impl Step {
+    /// A crash.
+    #[must_use]
+    pub const fn lose(losses: Vec<Loss>) -> Self {
+        Self { losses, clean: false }
+    }
+
+    /// A clean stop.
+    #[must_use]
+    pub const fn stop(losses: Vec<Loss>) -> Self {
+        Self { losses, clean: true }
+    }
+
+    /// Whether it cuts a node off.
+    pub(in crate::survive) fn isolates(&self) -> bool {
+        self.losses.iter().any(|loss| matches!(loss, Loss::Isolation(_)))
+    }
+
+    /// The crash of these nodes.
+    pub(in crate::survive) fn of_nodes(nodes: &[usize]) -> Self {
+        Self::lose(nodes.iter().copied().map(Loss::Node).collect())
+    }
+}
+
+/// A rack of one data centre.
+pub(in crate::survive) struct Rack {
+    /// Its name, after that of its site and a slash if another site has a rack of the same name.
+    pub name: String,
+    pub nodes: Vec<usize>,
+}
+
+impl Cluster {
+    /// What the cluster can still do after these steps, each taken when it has settled from the one before.
+    ///
+    /// A cluster that fails [`Cluster::check`] can do nothing.
+    #[must_use]
+    pub fn after(&self, steps: &[Step]) -> Outcome {
+        let verdict = self.checked_rule().map(|rule| rule.judge(steps).verdict);
+        verdict.unwrap_or_default().outcome(self.system)
+    }
+
+    /// The node, site or link with this name. A link is written `east..west` or `east~west`. In Redis, MySQL,
+    /// Patroni and Kafka, `db-1..` is all links of a node.
+    ///
+    /// # Errors
+    /// If the cluster has nothing of this name.
+    pub fn loss(&self, name: &str) -> Result<Loss, Refusal> {
+        let site = |name: &str| self.sites.iter().position(|site| site == name);
+        let link = || {
+            let mut cuts = BETWEEN.iter().flat_map(|between| name.match_indices(between));
+            cuts.find_map(|(at, between)| {
+                let (a, b) = (site(&name[..at])?, site(&name[at + between.len()..])?);
+                (a != b).then_some(Loss::Link(a, b))
+            })
+        };
+        let node = |name: &str| self.nodes.iter().position(|node| node.name == name);
+        let isolated = name.strip_suffix(BETWEEN[0]).filter(|_| self.system.fails_over()).and_then(node);
+        let found = node(name).map(Loss::Node).or_else(|| site(name).map(Loss::Site)).or_else(link);
+        found.or(isolated.map(Loss::Isolation)).ok_or_else(|| {
+            let nodes = self.node_names(name);
+            let expected = match self.sites.as_slice() {
+                [site, other, ..] => words!(
+                    "a node ({nodes}), or a site or a link such as {site} or {site}..{other}",
+                    nodes,
+                    site,
+                    other
+                ),
+                [site] => words!("a node ({nodes}) or the site {site}", nodes, site),
+                [] => words!("a node ({nodes})", nodes),
+            };
+            refusal("lose", name, expected)
+        })
+    }
+
+    /// The names of the nodes, for someone who has given another. If that looks like an address, also why it is none.
+    pub(in crate::survive) fn node_names(&self, given: &str) -> Words {
+        let mut names: Vec<&str> =
+            self.nodes.iter().take(LISTED_MAX).map(|node| node.name.as_str()).collect();
+        names.extend((self.nodes.len() > LISTED_MAX).then_some("…"));
+        let names = Words::each(|lang| names.join(lang.marks().list));
+        match given.contains(['.', ':']) && !given.contains(BETWEEN[0]) {
+            true => words!(
+                "{names}; a pasted host loses its domain, and an address becomes the node's id or place in the list",
+                names
+            ),
+            false => names,
+        }
+    }
+
+    /// As [`Cluster::loss`], and the nodes of a rack: `rack-1` in every data centre, or `east/rack-1` in one.
+    pub(in crate::survive) fn losses(&self, name: &str) -> Result<Vec<Loss>, Refusal> {
+        self.loss(name).map(|loss| vec![loss]).or_else(|refusal| {
+            let is_meant = |node: &usize| {
+                let node = &self.nodes[*node];
+                let rack = name.strip_prefix(self.site_name(node)).and_then(|rest| rest.strip_prefix('/'));
+                !node.rack.is_empty() && (node.rack == name || rack == Some(&node.rack))
+            };
+            let nodes: Vec<Loss> = (0..self.nodes.len()).filter(is_meant).map(Loss::Node).collect();
+            if nodes.is_empty() { Err(refusal) } else { Ok(nodes) }
+        })
+    }
+
+    /// Reads a step from names with commas between them. A name may itself have a comma if it stands alone.
+    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
+    pub(crate) fn step(&self, names: &str, clean: bool) -> Result<Step, Refusal> {
+        let each = |_| names.split(',').map(|name| self.losses(name.trim())).collect::<Result<Vec<_>, _>>();
+        let losses = self.losses(names).map(|losses| vec![losses]).or_else(each)?;
+        Ok(Step { losses: losses.concat(), clean })
+    }
+
+    /// The name that [`Cluster::loss`] reads.
+    pub(in crate::survive) fn name_of(&self, loss: Loss) -> String {
+        match loss {
+            Loss::Node(node) => self.nodes[node].name.clone(),
+            Loss::Site(site) => self.sites[site].clone(),
+            Loss::Isolation(node) => format!("{}{}", self.nodes[node].name, BETWEEN[0]),
+            Loss::Link(a, b) => format!("{}{}{}", self.sites[a], BETWEEN[0], self.sites[b]),
+        }
+    }
+
+    /// The racks that have a name.
+    pub(in crate::survive) fn racks(&self) -> Vec<Rack> {
+        let mut racks: Vec<Rack> = Vec::new();
+        for (index, node) in self.nodes.iter().enumerate().filter(|(_, node)| !node.rack.is_empty()) {
+            let is_own =
+                |rack: &&mut Rack| rack.name == node.rack && self.nodes[rack.nodes[0]].site == node.site;
+            match racks.iter_mut().find(is_own) {
+                Some(rack) => rack.nodes.push(index),
+                None => racks.push(Rack { name: node.rack.clone(), nodes: vec![index] }),
+            }
+        }
+        let names: Vec<String> = racks.iter().map(|rack| rack.name.clone()).collect();
+        for rack in &mut racks {
+            let is_shared = names.iter().filter(|name| **name == rack.name).count() > 1;
+            if is_shared || self.loss(&rack.name).is_ok() {
+                rack.name = format!("{}/{}", self.site_name(&self.nodes[rack.nodes[0]]), rack.name);
+            }
+        }
+        racks
+    }
+
+    /// The name of a node's site; empty if it has none.
+    fn site_name(&self, node: &Member) -> &str {
+        node.site.and_then(|site| self.sites.get(site)).map_or("", String::as_str)
+    }
+}

@@ -1,0 +1,23 @@
+//! Clusters, failures and their outcomes. Everything specific to a system comes from its [`profile::Profile`].
+
+crate::model::translations!(crate::survive::model);
+
+pub(super) mod check;
+mod cluster;
+pub(super) mod damage;
+pub(super) mod document;
+pub(super) mod durability;
+mod edit;
+pub(super) mod finding;
+mod loss;
+mod moves;
+pub(super) mod options;
+pub(super) mod phrases;
+pub(super) mod profile;
+pub(super) mod rule;
+mod system;
+
+pub use cluster::{Cluster, Latency, Member, System};
+pub use finding::{Answer, Outcome};
+pub use loss::{Loss, Step};
+pub use system::{Attribute, NAME_MAX, NODES_MAX, OptionKind, OptionWord, RACKS_MAX, SITES_MAX, STEPS_MAX};

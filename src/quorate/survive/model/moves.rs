@@ -1,0 +1,68 @@
+//! Changes of one node that touch more than one field.
+
+use super::profile::Arbiters;
+use super::{Attribute, Cluster};
+use crate::quorum::Stake;
+use serde_json::{Map, Value};
+
+impl Cluster {
+    /// Moves a node to the site with a name, which is made if it is new; an empty name takes it away from its own. A site
+    /// that it leaves empty is removed, and hands its latencies to one that has none.
+    pub fn put(&mut self, node: usize, site: &str) {
+        let (before, Some(left)) = (self.clone(), self.nodes.get(node).map(|node| node.site)) else { return };
+        if !site.is_empty() && !self.sites.iter().any(|known| known == site) {
+            self.sites.push(site.to_owned());
+        }
+        self.nodes[node].site = self.sites.iter().position(|known| known == site);
+        if let Some(left) = left.filter(|left| self.at(Some(*left)).next().is_none()) {
+            let has_none = |site: &usize| self.latencies.iter().all(|own| !own.between.contains(site));
+            if let Some(heir) = self.nodes[node].site.filter(has_none) {
+                let ends = self.latencies.iter_mut().flat_map(|latency| &mut latency.between);
+                ends.filter(|end| **end == left).for_each(|end| *end = heir);
+            }
+            self.sites.remove(left);
+            self.latencies.retain(|latency| !latency.between.contains(&left));
+            let ends = self.latencies.iter_mut().flat_map(|latency| &mut latency.between);
+            for site in self.nodes.iter_mut().flat_map(|node| &mut node.site).chain(ends) {
+                *site -= usize::from(*site > left);
+            }
+        }
+        self.carry_options(&before);
+    }
+
+    /// Sets a node's group. ZooKeeper has groups for all voters or for none, so the others get the first, or lose theirs.
+    pub fn group(&mut self, node: usize, group: Option<u64>) {
+        for (index, own) in self.nodes.iter_mut().enumerate().filter(|(_, own)| !own.learner) {
+            own.group = if index == node { group } else { group.and(own.group.or(Some(1))) };
+        }
+    }
+
+    /// Makes a node an arbiter or a learner, or with `None` an ordinary member.
+    pub fn appoint(&mut self, node: usize, duty: Option<Attribute>) {
+        let group = self.nodes.iter().find_map(|node| node.group);
+        let Some(own) = self.nodes.get_mut(node) else { return };
+        (own.arbiter, own.learner) = (duty == Some(Attribute::Arbiter), duty == Some(Attribute::Learner));
+        (own.votes, own.priority, own.group) =
+            (Stake::new(1), 1.0, own.group.or(group).filter(|_| !own.learner));
+        if let Arbiters::Device(options) = self.system.profile().arbiters
+            && self.nodes.iter().all(|node| !node.arbiter)
+        {
+            self.options.retain(|name, _| !options.contains(&name.as_str()));
+        }
+    }
+
+    /// Fits the options that name sites to sites that have changed since `before`. A new site gets the value of the one
+    /// from which its first node comes.
+    pub(in crate::survive) fn carry_options(&mut self, before: &Self) {
+        let mut options = std::mem::take(&mut self.options);
+        for by_site in options.values_mut().filter_map(Value::as_object_mut) {
+            let value = |(site, name): (usize, &String)| {
+                let origin = || before.sites.get(before.nodes.get(self.at(Some(site)).next()?)?.site?);
+                let name_then = if before.sites.contains(name) { name } else { origin()? };
+                Some((name.clone(), by_site.get(name_then)?.clone()))
+            };
+            *by_site = self.sites.iter().enumerate().filter_map(value).collect::<Map<_, _>>();
+        }
+        self.options = options;
+    }
+}

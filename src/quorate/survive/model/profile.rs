@@ -1,0 +1,97 @@
+//! What the analysis needs to know about a system.
+
+use super::rule::Rule;
+use super::{Attribute, Cluster, Member, OptionWord};
+use crate::quorum::Stake;
+use crate::scenario::{Refusal, Words};
+
+/// How a system decides where writes go.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::survive) enum Design {
+    /// The nodes elect a leader.
+    Election,
+    /// All nodes in a quorum take part equally.
+    Peers,
+    /// Each token range has its own replicas, and sites are data centres.
+    TokenRing,
+    /// Something other than the servers chooses the primary.
+    Failover,
+}
+
+/// What a cluster provides while it is available.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::survive) enum Service {
+    Writes,
+    /// A quorum for other software. The system stores no data.
+    Quorum,
+    /// Blocks, committed by more than two thirds of the voting power.
+    Blocks,
+}
+
+/// The role of a system's arbiters.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::survive) enum Arbiters {
+    /// Optional voters, if the system has [`Attribute::Arbiter`].
+    Voters,
+    /// At most one quorum device. These options apply only to the device.
+    Device(&'static [&'static str]),
+    /// Required processes that monitor the primary. New ones are named with this prefix.
+    Monitors(&'static str),
+    /// A required consensus service, with this default name.
+    Controller(&'static str),
+}
+
+/// Builds the rule of a cluster, or rejects what its system does not allow.
+type NewRule = fn(&Cluster) -> Result<Box<dyn Rule>, Refusal>;
+
+/// A system's names, limits, options and rule.
+pub(in crate::survive) struct Profile {
+    pub id: &'static str,
+    pub name: &'static str,
+    /// Former IDs.
+    pub aliases: &'static [&'static str],
+    pub design: Design,
+    pub service: Service,
+    pub arbiters: Arbiters,
+    pub attributes: &'static [Attribute],
+    pub options: &'static [OptionWord],
+    /// Alternative option names, each with the name that it stands for.
+    pub option_aliases: &'static [(&'static str, &'static str)],
+    pub nodes_max: usize,
+    pub votes_max: Stake,
+    /// The maximum number of voters, if further members must have 0 votes.
+    pub voters_max: Option<usize>,
+    /// Whether a node counts towards the quorum size. Most systems count one that was added but never started.
+    pub counts: fn(&Member) -> bool,
+    pub rule: NewRule,
+    /// How an operator recovers after a permanent loss of quorum, and which data that loses.
+    pub recovery: fn() -> Words,
+}
+
+impl Profile {
+    pub const fn new(
+        id: &'static str,
+        name: &'static str,
+        design: Design,
+        rule: NewRule,
+        recovery: fn() -> Words,
+    ) -> Self {
+        Self {
+            id,
+            name,
+            aliases: &[],
+            design,
+            service: Service::Writes,
+            arbiters: Arbiters::Voters,
+            attributes: &[],
+            options: &[],
+            option_aliases: &[],
+            nodes_max: 128,
+            votes_max: Stake::new(1),
+            voters_max: None,
+            counts: |_| true,
+            rule,
+            recovery,
+        }
+    }
+}

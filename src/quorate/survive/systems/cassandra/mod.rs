@@ -1,0 +1,47 @@
+//! The descriptor of Cassandra.
+
+crate::model::translations!(crate::survive::systems::cassandra);
+
+use super::Descriptor;
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::model::options::option;
+use crate::survive::model::profile::{Design, Profile};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::simulation::Model;
+
+pub(in crate::survive) mod rule;
+mod run;
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    profile: Profile {
+        attributes: &[Attribute::Rack],
+        options: &[
+            option("replication", OptionKind::PerSite),
+            option("consistency", OptionKind::Choice(rule::LEVELS)),
+        ],
+        option_aliases: &[
+            ("rf", "replication"),
+            ("replication_factor", "replication"),
+            ("level", "consistency"),
+            ("consistency_level", "consistency"),
+        ],
+        nodes_max: 500,
+        counts: |node| node.started,
+        ..Profile::new("cassandra", "Cassandra", Design::TokenRing, new_rule, recovery)
+    },
+    formats: &[],
+    changes: &[],
+    model: Model::new(run::of),
+};
+
+fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(rule::Cassandra::new(cluster)?))
+}
+
+fn recovery() -> Words {
+    words!(
+        "If the others are gone for good, new nodes replace them, or `nodetool removenode` gives \
+                 their ranges to the rest: the writes that only they had are lost."
+    )
+}

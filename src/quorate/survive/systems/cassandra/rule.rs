@@ -1,0 +1,375 @@
+//! Cassandra and ScyllaDB: a request needs as many replicas as its consistency level says (`ConsistencyLevel.blockFor`).
+//!
+//! `NetworkTopologyStrategy` puts the replicas of a data centre on different racks, and repeats racks only as often
+//! as there are too few. The answer is for the worst token range that this allows; with virtual nodes there usually
+//! is one. A client asks a node of its own data centre, which must itself reach the replicas.
+
+use crate::scenario::{Place, Refusal, Words, words};
+use crate::survive::model::check::{refusal, wrong_nodes};
+use crate::survive::model::damage::{Damage, NOWHERE, PLACES, Places, Weights, each};
+use crate::survive::model::document::whole;
+use crate::survive::model::durability::Remedy;
+use crate::survive::model::finding::{Clause, Finding, Tally, Verdict};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Cluster, RACKS_MAX, Step, System, phrases};
+use serde_json::Value;
+
+/// The names of the consistency levels, in the order of [`Level::ALL`].
+pub(in crate::survive) const LEVELS: &[&str] =
+    &["QUORUM", "LOCAL_QUORUM", "EACH_QUORUM", "ONE", "LOCAL_ONE", "TWO", "THREE", "ALL"];
+const FACTOR_DEFAULT: u128 = 3;
+const FACTOR_MAX: u128 = 1_000;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Level {
+    Quorum,
+    LocalQuorum,
+    EachQuorum,
+    Count(u128),
+    LocalOne,
+    All,
+}
+
+impl Level {
+    const ALL: [Self; LEVELS.len()] = [
+        Self::Quorum,
+        Self::LocalQuorum,
+        Self::EachQuorum,
+        Self::Count(1),
+        Self::LocalOne,
+        Self::Count(2),
+        Self::Count(3),
+        Self::All,
+    ];
+
+    const fn is_local(self) -> bool {
+        matches!(self, Self::LocalQuorum | Self::LocalOne)
+    }
+}
+
+/// The nodes of a data centre that are down.
+#[derive(Clone, Copy, Default)]
+struct Down {
+    nodes: u32,
+    /// A bit for each rack that has one of them.
+    racks: u64,
+}
+
+#[derive(Clone, Copy, Default)]
+struct DataCentre {
+    factor: u128,
+    nodes: u32,
+    /// A bit for each rack that has a node.
+    racks: u64,
+}
+
+impl DataCentre {
+    /// The replicas that are up, of the token range that has the fewest.
+    fn replicas(&self, down: Down) -> u128 {
+        let (placed, hit) = (self.nodes.min(self.factor as u32), down.racks.count_ones());
+        let repeats = placed.saturating_sub(self.racks.count_ones());
+        (placed - placed.min(hit + repeats.min(down.nodes - hit))).into()
+    }
+}
+
+pub(super) struct Cassandra {
+    centres: [DataCentre; PLACES],
+    /// The data centres that should have replicas.
+    replicated: Places,
+    /// The data centre of each node, and the bit of its rack.
+    racks: Vec<(usize, u64)>,
+    nodes: Weights,
+    level: Level,
+    level_name: &'static str,
+    system: System,
+}
+
+/// The replication factor of each place.
+pub(in crate::survive) fn factors(cluster: &Cluster) -> Result<[u128; PLACES], Refusal> {
+    let mut factors = [0; PLACES];
+    let given = cluster.options.get("replication").map(|value| Place::named("options.replication", value));
+    if let Some(place) = given.as_ref().filter(|place| place.is(Value::is_object)) {
+        let sites: Vec<&str> = cluster.sites.iter().map(String::as_str).collect();
+        if cluster.at(None).next().is_some() {
+            return Err(place.refuse(words!("a number, as some nodes have no site")));
+        }
+        let fields = place.fields(&sites)?;
+        for (factor, site) in factors.iter_mut().zip(sites) {
+            *factor = fields.get(site).map_or(Ok(0), |place| whole(&place, FACTOR_MAX))?;
+        }
+    } else {
+        let factor = given.as_ref().map_or(Ok(FACTOR_DEFAULT), |place| whole(place, FACTOR_MAX))?;
+        cluster.nodes.iter().for_each(|node| factors[node.place()] = factor);
+    }
+    if factors.iter().all(|factor| *factor == 0) {
+        return Err(refusal("options.replication", 0, words!("at least 1 in some data centre")));
+    }
+    Ok(factors)
+}
+
+impl Cassandra {
+    pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
+        let level = cluster.options.get("consistency");
+        let level = level.map_or(Ok(0), |level| Place::named("options.consistency", level).choice(LEVELS))?;
+        let mut centres = factors(cluster)?.map(|factor| DataCentre { factor, ..DataCentre::default() });
+        let (mut known, mut racks) = (Vec::new(), Vec::new());
+        for node in &cluster.nodes {
+            let (rack, centre) = ((node.place(), node.rack.as_str()), &mut centres[node.place()]);
+            let index = known.iter().position(|other| *other == rack).unwrap_or(known.len());
+            if index == RACKS_MAX {
+                let expected = words!("a list with at most {RACKS_MAX} racks", RACKS_MAX);
+                return Err(wrong_nodes(expected, cluster.racks().len().max(RACKS_MAX + 1)));
+            }
+            if index == known.len() {
+                known.push(rack);
+            }
+            // A node that never started has no tokens.
+            if node.started {
+                centre.nodes += 1;
+                centre.racks |= 1 << index;
+            }
+            racks.push((node.place(), 1 << index));
+        }
+        let replicated =
+            (0..PLACES).filter(|place| centres[*place].factor > 0).fold(0, |all, place| all | 1 << place);
+        let nodes = Weights::count(cluster, |_| true);
+        Ok(Self {
+            centres,
+            replicated,
+            racks,
+            nodes,
+            level: Level::ALL[level],
+            level_name: LEVELS[level],
+            system: cluster.system,
+        })
+    }
+
+    /// The replicas that are up in each data centre.
+    fn replicas(&self, damage: &Damage) -> [u128; PLACES] {
+        let mut down = [Down::default(); PLACES];
+        for node in damage.nodes.iter().filter(|node| **node < self.racks.len() && self.nodes.of(**node) > 0)
+        {
+            let (place, rack) = self.racks[*node];
+            down[place].nodes += 1;
+            down[place].racks |= rack;
+        }
+        let mut replicas = [0; PLACES];
+        for place in each(self.replicated & !damage.sites) {
+            replicas[place] = self.centres[place].replicas(down[place]);
+        }
+        replicas
+    }
+
+    /// What a client at a place has, if it reaches these places.
+    fn tally(&self, replicas: &[u128; PLACES], place: usize, reach: Places) -> Tally {
+        let reached = |place: usize| if reach >> place & 1 == 1 { replicas[place] } else { 0 };
+        let local = |place: usize| Tally::majority(reached(place), self.centres[place].factor);
+        let global = || {
+            let all = each(self.replicated).map(|place| self.centres[place].factor).sum();
+            Tally::majority(each(self.replicated).map(reached).sum(), all)
+        };
+        match self.level {
+            Level::Quorum => global(),
+            Level::Count(need) => Tally { need, ..global() },
+            Level::All => Tally { need: global().all, ..global() },
+            Level::LocalQuorum => local(place),
+            Level::LocalOne => Tally { need: 1, ..local(place) },
+            Level::EachQuorum => {
+                each(self.replicated).map(local).min_by_key(|tally| tally.margin()).unwrap_or_default()
+            }
+        }
+    }
+
+    /// The nodes of a data centre that each take one more replica from its worst token range.
+    fn worst_order(&self, place: usize) -> Vec<usize> {
+        self.of_one_range(place, self.nodes.heaviest())
+    }
+
+    /// The same among some nodes.
+    fn of_one_range(&self, place: usize, nodes: Vec<usize>) -> Vec<usize> {
+        let centre = &self.centres[place];
+        let (mut down, mut order) = (Down::default(), Vec::new());
+        for node in nodes.into_iter().filter(|node| self.racks[*node].0 == place) {
+            let further = Down { nodes: down.nodes + 1, racks: down.racks | self.racks[node].1 };
+            if centre.replicas(further) < centre.replicas(down) {
+                down = further;
+                order.push(node);
+            }
+        }
+        order
+    }
+}
+
+fn replicas(who: Words, Tally { have, all, need }: Tally) -> Words {
+    words!(
+        "{who} has {have} of {all} replicas of the worst token range and needs {need}",
+        who,
+        have,
+        all,
+        need
+    )
+}
+
+fn weakest(who: Words, Tally { have, all, need }: Tally) -> Words {
+    words!(
+        "{who} has {have} of {all} replicas in the weakest data centre and needs {need}",
+        who,
+        have,
+        all,
+        need
+    )
+}
+
+impl Rule for Cassandra {
+    fn judge(&self, steps: &[Step]) -> Finding {
+        let damage = Damage::of(steps);
+        let (up, is_local) = (self.replicas(&damage), self.level.is_local());
+        let clause: Clause = if self.level == Level::EachQuorum { weakest } else { replicas };
+        // Nobody asks for a local level where the keyspace has no replicas.
+        let clients = self.nodes.left(&damage).places & if is_local { self.replicated } else { Places::MAX };
+        // At a level that is not local, clients that reach the same places have the same.
+        let (mut tallies, mut last) = ([Tally::default(); PLACES], None);
+        for place in each(clients) {
+            let same = last.filter(|last| !is_local && damage.reach(*last) == damage.reach(place));
+            tallies[place] =
+                same.map_or_else(|| self.tally(&up, place, damage.reach(place)), |last| tallies[last]);
+            last = Some(place);
+        }
+        let tally = |place: usize| tallies[place];
+        let served =
+            each(clients).filter(|place| tally(*place).is_met()).fold(0, |all, place| all | 1 << place);
+        let worst = |places| each(places).min_by_key(|place| tally(*place).margin());
+        match (worst(served), worst(clients & !served)) {
+            (Some(_), Some(place)) if is_local => Finding {
+                verdict: Verdict::ClientDepends,
+                tally: tally(place),
+                clause,
+                serving: served,
+                from: Some(place),
+            },
+            (Some(place), _) => Finding {
+                from: is_local.then_some(place),
+                ..Finding::goes_on(tally(place), clause, served, clients)
+            },
+            (None, _) => {
+                let best = each(clients).map(tally).max_by_key(|tally| tally.margin());
+                let nobody = || self.tally(&up, each(self.replicated).next().unwrap_or(NOWHERE), 0);
+                Finding::stops(best.unwrap_or_else(nobody), clause)
+            }
+        }
+    }
+
+    fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
+        // A majority of all replicas, or of each data centre, cannot be lost while another is left.
+        let is_weak = !matches!(self.level, Level::Quorum | Level::EachQuorum | Level::All);
+        let last = steps.last().filter(|last| is_weak && !last.clean)?;
+        let damage = Damage::of(std::slice::from_ref(last));
+        let mut lost = damage.nodes.clone();
+        if damage.sites != 0 {
+            lost = (0..self.racks.len()).filter(|node| damage.has(*node, self.racks[*node].0)).collect();
+        }
+        lost.retain(|node| *node < self.racks.len() && self.nodes.of(*node) > 0);
+        let enough = |place, nodes: Vec<usize>| {
+            nodes.get(..self.tally(&[0; PLACES], place, 0).need as usize).map(<[usize]>::to_vec)
+        };
+        let mut ranges = each(self.replicated).map(|place| (place, self.of_one_range(place, lost.clone())));
+        let holders = match self.level.is_local() {
+            true => ranges.find_map(|(place, nodes)| enough(place, nodes)),
+            false => enough(NOWHERE, ranges.flat_map(|(_, nodes)| nodes).collect()),
+        };
+        holders.filter(|_| self.judge(steps).verdict != Verdict::Stops)
+    }
+
+    fn window(&self, _: &[Step]) -> Option<Words> {
+        Some(words!("It is gone for good unless such a disk returns."))
+    }
+
+    fn remedy(&self) -> Option<Remedy> {
+        Some(Remedy::waiting(vec![("consistency", "QUORUM".into())]))
+    }
+
+    fn worst_orders(&self) -> Vec<Vec<usize>> {
+        let orders: Vec<Vec<usize>> = each(self.replicated).map(|place| self.worst_order(place)).collect();
+        let from = |first| [orders[first..].concat(), orders[..first].concat()].concat();
+        (0..orders.len()).map(from).collect()
+    }
+
+    fn sentence(&self) -> Words {
+        let (level, system) = (self.level_name, self.system.name());
+        let of = |place: usize| {
+            let Tally { all, need, .. } = match self.level == Level::EachQuorum {
+                true => Tally::majority(0, self.centres[place].factor),
+                false => self.tally(&[0; PLACES], place, 0),
+            };
+            words!("{need} of {all}", need, all)
+        };
+        let mut counts: Vec<Words> = each(self.replicated).map(of).collect();
+        if counts.iter().all(|count| *count == counts[0]) {
+            counts.truncate(1);
+        }
+        let counts = phrases::all_of(counts);
+        match self.level {
+            Level::LocalQuorum | Level::LocalOne => words!(
+                "At {level}, {system} needs {counts} replicas in the client's data centre.",
+                level,
+                system,
+                counts
+            ),
+            Level::EachQuorum => {
+                words!(
+                    "At {level}, {system} needs {counts} replicas in each data centre.",
+                    level,
+                    system,
+                    counts
+                )
+            }
+            Level::Quorum | Level::Count(_) | Level::All => {
+                words!("At {level}, {system} needs {counts} replicas.", level, system, counts)
+            }
+        }
+    }
+
+    fn notes(&self, cluster: &Cluster) -> Vec<Words> {
+        let mut notes = vec![words!(
+            "The answers are for the worst token range that the racks allow; other ranges may go on."
+        )];
+        if self.system == System::ScyllaDb {
+            notes.push(words!(
+                "Changes of schema and topology go through ScyllaDB's Raft, and need a majority of its \
+                 voters at any level. If that is gone for good, the manual recovery procedure must come before \
+                 any node is replaced or removed."
+            ));
+            if self.level == Level::EachQuorum {
+                notes.push(words!("ScyllaDB takes EACH_QUORUM only for writes; reads need another level."));
+            }
+        }
+        if cluster.sites.len() > 2 && !self.level.is_local() {
+            notes.push(words!(
+                "Gossip through a third site keeps the replicas beyond a cut link marked as up, so a read that \
+                 asks them may time out although enough others are in reach."
+            ));
+        }
+        if !cluster.options.contains_key("replication") {
+            notes.push(words!(
+                "No `replication` is given: each data centre is taken to have {FACTOR_DEFAULT} replicas.",
+                FACTOR_DEFAULT
+            ));
+        }
+        for (place, DataCentre { factor, nodes, .. }) in self.centres.iter().enumerate() {
+            let site =
+                cluster.sites.get(place).map_or_else(|| words!("The cluster"), |site| phrases::name(site));
+            if *factor > u128::from(*nodes) {
+                notes.push(words!(
+                    "{site} has nodes for only {nodes} of its {factor} replicas, and the level counts all \
+                     {factor}; a site is a data centre, and a zone within it is a `rack`.",
+                    site,
+                    nodes,
+                    factor
+                ));
+            } else if *factor == 0 && *nodes > 0 {
+                notes.push(words!("{site} holds no replicas.", site));
+            }
+        }
+        notes
+    }
+}

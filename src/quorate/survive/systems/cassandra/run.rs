@@ -1,0 +1,86 @@
+//! Cassandra's model: the version store as one token range, the one that suffers most from the losses.
+
+use super::rule::factors;
+use crate::model::{COPIES, Expr, Key, NodeId, SettingValue, Time};
+use crate::scenario::{Quorums, Scenario, Words, words};
+use crate::sim::ClientPlan;
+use crate::survive::model::{Cluster, Step};
+use crate::survive::simulation::{Cast, LAG, SETTLE, plain};
+
+/// The version store, in which only the replicas that the consistency level counts have a vote. If
+/// `holders` are to lose a write, they are replicas too, and a second client writes through the first of them.
+pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize]) -> Result<Scenario, Words> {
+    let said = |refusal: crate::scenario::Refusal| Words::each(|lang| refusal.sentence(lang));
+    let (finding, factors) =
+        (cluster.checked_rule().map_err(said)?.judge(steps), factors(cluster).map_err(said)?);
+    let level = cluster.options.get("consistency").and_then(|level| level.as_str()).unwrap_or("QUORUM");
+    let lost = cluster.lost(steps);
+    let is_up = |node: &usize| cluster.nodes[*node].started && !lost.contains(node);
+    let place = |node: &usize| cluster.nodes[*node].place();
+    let nodes = || 0..cluster.nodes.len();
+    // The client asks a node that stays up, in the data centre that the row is about.
+    let fitness = |node: &usize| {
+        let is_served = finding.serving >> place(node) & 1 == 1;
+        (is_up(node), finding.from == Some(place(node)), is_served, factors[place(node)] > 0)
+    };
+    let home = nodes().rev().max_by_key(fitness).unwrap_or(0);
+    let is_local = level.starts_with("LOCAL_");
+    let counted = (0..factors.len()).filter(|centre| {
+        factors[*centre] > 0 && (!is_local || !holders.is_empty() || *centre == place(&home))
+    });
+    let centres: Vec<(usize, Vec<usize>)> = counted
+        .map(|centre| {
+            let (up, mut down): (Vec<_>, Vec<_>) =
+                nodes().filter(|node| place(node) == centre && cluster.nodes[*node].started).partition(is_up);
+            down.sort_by_key(|node| !holders.contains(node));
+            (factors[centre] as usize, replicas(cluster, [down, up].concat(), factors[centre] as usize))
+        })
+        .collect();
+
+    let mut run = plain("version-store", cluster.nodes.len())?;
+    run.weights = nodes().map(|node| centres.iter().any(|(_, own)| own.contains(&node)).into()).collect();
+    let needed = if level == "LOCAL_QUORUM" { factors[place(&home)] / 2 + 1 } else { finding.tally.need };
+    run.thresholds = vec![(needed as u32).max(1); 2];
+    let mut copies = centres.iter().map(|(_, own)| own.len()).sum::<usize>().max(1);
+    if level == "EACH_QUORUM" {
+        let quorum = |(factor, own): &(usize, Vec<usize>)| {
+            let own: Vec<Expr> = own.iter().map(|node| Expr::Node(NodeId::at(*node))).collect();
+            (own.len() > factor / 2).then(|| Expr::choose(factor / 2 + 1, own))
+        };
+        let each = centres.iter().map(quorum).collect::<Option<_>>();
+        let rule = Expr::all(each.ok_or_else(|| {
+            words!("These rows open no runs: a data centre has too few nodes for its quorum.")
+        })?);
+        run.quorums =
+            Some(Quorums::Rules(run.spec().phases.iter().map(|phase| (phase.id, rule.clone())).collect()));
+        // A written rule needs a copy on every node.
+        (copies, run.weights) = (cluster.nodes.len(), vec![1; cluster.nodes.len()]);
+    }
+    run.settings.set(COPIES, SettingValue::Number(copies as u32));
+    run.settings.set("sloppy", SettingValue::Switch(false));
+    run.settings.set("anti_entropy", SettingValue::Switch(false));
+    (run.clients[0].target, run.clients[0].local) = (Some(NodeId::at(home)), is_local);
+    if let Some(holder) = holders.first() {
+        let (start, target) = (Time((SETTLE.0 - LAG.0) * cluster.pace()), Some(NodeId::at(*holder)));
+        run.clients.push(ClientPlan { start, target, limit: Some(1), key: Key(1), ..run.clients[0] });
+    }
+    run.title = words!(
+        "{protocol} with {system}'s {level}",
+        protocol = run.entry.name,
+        system = cluster.system.name(),
+        level
+    );
+    run.text = words!("The run is a model of the worst token range.");
+    Ok(run)
+}
+
+/// The replicas among some nodes, the first ones first: one on each rack, and more only if there are too few racks.
+fn replicas(cluster: &Cluster, nodes: Vec<usize>, factor: usize) -> Vec<usize> {
+    let (mut first, mut again) = (Vec::new(), Vec::new());
+    for node in nodes {
+        let is_taken =
+            first.iter().any(|other: &usize| cluster.nodes[*other].rack == cluster.nodes[node].rack);
+        if is_taken { &mut again } else { &mut first }.push(node);
+    }
+    first.into_iter().chain(again).take(factor).collect()
+}

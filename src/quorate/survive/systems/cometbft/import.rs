@@ -1,0 +1,339 @@
+//! CometBFT's `genesis.json`, also as the Cosmos SDK writes it, and the answers of `/genesis` and `/validators`.
+//!
+//! Nearly all of a large genesis file is accounts. They are passed over while parsing, and never held in memory.
+
+use crate::quorum::Stake;
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::source::{Line, left_out, line_at, lines, whole};
+use crate::survive::input::{json, names};
+use crate::survive::model::{Cluster, Member, System};
+use serde::de::{
+    Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor,
+};
+use serde_json::{Map, Value};
+use std::cell::Cell;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::fmt;
+
+/// The keys that lead to validators or describe them. The values of all others are dropped, at any depth.
+#[rustfmt::skip]
+const KEPT: [&str; 31] = [
+    "result", "genesis", "consensus", "validators", "address", "name", "power", "voting_power", "total", "pagination",
+    "app_state", "staking", "params", "max_validators", "tokens", "jailed", "description", "moniker",
+    "genutil", "gen_txs", "gentxs", "body", "messages", "msg", "@type", "type", "value", "amount",
+    "ccvconsumer", "provider", "initial_val_set",
+];
+
+/// Where validators are listed with their powers; the first list that has any counts. A consumer chain of Interchain
+/// Security has those of its provider, and the validators of its own staking module only govern.
+const LISTS: [&str; 4] = [
+    "validators",
+    "consensus.validators",
+    "app_state.ccvconsumer.provider.initial_val_set",
+    "app_state.ccvconsumer.initial_val_set",
+];
+
+/// The greatest number of values that are kept: enough for 10,000 validators.
+const VALUES_MAX: usize = 200_000;
+
+/// The tokens for one unit of voting power: the SDK's default, and that of chains whose token has 18 decimals.
+const POWER_REDUCTIONS: [u128; 2] = [10_u128.pow(6), 10_u128.pow(18)];
+
+/// Whether the answer of an RPC is about validators.
+pub(super) fn is_wrapped(text: &str) -> bool {
+    text.contains("\"validators\"") || text.contains("\"genesis_time\"")
+}
+
+/// Reads the validators.
+pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+    let (Pruned(file), mut end) = json::parse_as(text, json::start(text).unwrap_or(0))?;
+    let genesis = unwrapped(&file);
+    let (mut nodes, mut addresses) = (Vec::new(), BTreeSet::new());
+    listed(genesis, &mut nodes, &mut addresses)?;
+    // `/validators` answers with at most 100 at a time, so its pages may follow each other.
+    let total = Stake::from_json(genesis.get("total").unwrap_or(&genesis["pagination"]["total"]));
+    let total = total.map_or(0, Stake::get);
+    while (nodes.len() as u128) < total {
+        let Some(start) = json::start(&text[end..]) else {
+            let expected =
+                words!("all {total} validators, with the pages of `/validators` one after another", total);
+            return Err(whole(expected, words!("only {count}", count = nodes.len())));
+        };
+        let (Pruned(page), next) = json::parse_as(text, end + start)?;
+        listed(unwrapped(&page), &mut nodes, &mut addresses)?;
+        end = next;
+    }
+    if let Some(at) = json::start(&text[end..]).map(|at| end + at).filter(|at| is_wrapped(&text[*at..])) {
+        notes.extend(left_out(
+            lines(&text[at..]).take(1).map(|line| Line { number: line_at(text, at), ..line }),
+        ));
+    }
+    if nodes.is_empty() {
+        nodes = staked(&genesis["app_state"], notes)?;
+    }
+    if nodes.is_empty() {
+        let expected = words!("a genesis file with validators, or the answer of a node's `/validators`");
+        return Err(whole(expected, words!("one without validators")));
+    }
+    names::assign(&mut nodes, |index| format!("validator-{}", index + 1));
+    Ok(Cluster::new(System::CometBft, nodes))
+}
+
+fn unwrapped(file: &Value) -> &Value {
+    ["result", "genesis"].iter().fold(file, |value, key| value.get(key).unwrap_or(value))
+}
+
+/// Adds the validators that are listed with their powers.
+fn listed(genesis: &Value, nodes: &mut Vec<Member>, addresses: &mut BTreeSet<String>) -> Result<(), Refusal> {
+    let at = |path: &str| json::items(path.split('.').fold(genesis, |value, key| &value[key]));
+    let (path, list) =
+        LISTS.iter().map(|path| (*path, at(path))).find(|(_, list)| !list.is_empty()).unwrap_or_default();
+    for (index, validator) in list.iter().enumerate() {
+        let refuse =
+            |key, expected| json::refuse(format!("{path}[{index}].{key}"), expected, &validator[key]);
+        let key = if validator.get("voting_power").is_some() { "voting_power" } else { "power" };
+        let power =
+            Stake::from_json(&validator[key]).filter(|power| (Stake::new(1)..=Stake::MAX).contains(power));
+        let mut node = Member::new(validator["name"].as_str().unwrap_or_default());
+        node.votes = power.ok_or_else(|| refuse(key, words!("a whole number from 1 to 2⁶⁰")))?;
+        if validator["address"]
+            .as_str()
+            .is_some_and(|address| !address.is_empty() && !addresses.insert(address.into()))
+        {
+            return Err(refuse("address", words!("a member that is not listed above")));
+        }
+        nodes.push(node);
+    }
+    Ok(())
+}
+
+/// The validators that the SDK's staking module chooses at the start: those with the most tokens.
+fn staked(state: &Value, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal> {
+    let mut nodes = candidates(state, notes)?;
+    let tokens = nodes.iter().fold(0_u128, |sum, node| sum.saturating_add(node.votes.get()));
+    // The reduction is in the chain's program and not in the file. With too small a one, the chain would not start.
+    let reduction = POWER_REDUCTIONS[usize::from(tokens / POWER_REDUCTIONS[0] >= Stake::MAX.get())];
+    notes.push(words!(
+        "The file lists no powers, so each is taken to be the validator's tokens divided by {reduction}, rounded down.",
+        reduction
+    ));
+    let all = nodes.len();
+    for node in &mut nodes {
+        node.votes = Stake::new(node.votes.get() / reduction);
+    }
+    nodes.retain(|node| node.votes.get() > 0);
+    nodes.sort_by_key(|node| Reverse(node.votes));
+    if let Some(most) = Stake::from_json(&state["staking"]["params"]["max_validators"]) {
+        nodes.truncate(most.get().try_into().unwrap_or(usize::MAX));
+    }
+    if nodes.len() < all {
+        notes.push(words!(
+            "Candidates without power or beyond `max_validators` are left out: {count} of {all}.",
+            count = all - nodes.len(),
+            all
+        ));
+    }
+    Ok(nodes)
+}
+
+/// The validators of the staking module that are not jailed, and those that gentxs create, with their tokens as votes.
+fn candidates(state: &Value, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal> {
+    let candidate = |about: &Value, tokens: &Value, path: String| {
+        let mut node = Member::new(about["description"]["moniker"].as_str().unwrap_or_default());
+        let refuse = || json::refuse(path, words!("a whole number of tokens"), tokens);
+        node.votes = Stake::from_json(tokens).ok_or_else(refuse)?;
+        Ok::<_, Refusal>(node)
+    };
+    let mut nodes = Vec::new();
+    for (index, validator) in json::items(&state["staking"]["validators"]).iter().enumerate() {
+        if validator["jailed"] != true {
+            let path = format!("app_state.staking.validators[{index}].tokens");
+            nodes.push(candidate(validator, &validator["tokens"], path)?);
+        }
+    }
+    // Before version 0.40 of the SDK, transactions were in Amino's JSON and under other keys.
+    for key in ["/genutil/gen_txs", "/genutil/gentxs", "/gentxs"] {
+        for (index, gentx) in state.pointer(key).map_or(&[][..], json::items).iter().enumerate() {
+            let path = format!("app_state{}[{index}]", key.replace('/', "."));
+            let messages = json::items(gentx["body"].get("messages").unwrap_or(&gentx["value"]["msg"]));
+            if messages.is_empty() {
+                return Err(json::refuse(path, words!("a transaction in JSON"), gentx));
+            }
+            for message in messages {
+                let (kind, body) = message
+                    .get("@type")
+                    .map_or((&message["type"], &message["value"]), |kind| (kind, message));
+                let kind = kind.as_str().unwrap_or_default();
+                if kind.ends_with("CreateValidator") {
+                    nodes.push(candidate(body, &body["value"]["amount"], path.clone())?);
+                } else if kind.ends_with("elegate") || kind.contains("CreateValidator") {
+                    notes.push(words!("`{path}` moves stake in a way that is not counted.", path));
+                }
+            }
+        }
+    }
+    Ok(nodes)
+}
+
+/// A JSON value with only the [`KEPT`] keys.
+struct Pruned(Value);
+
+impl<'de> Deserialize<'de> for Pruned {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Pruner { left: &Cell::new(VALUES_MAX) }.deserialize(deserializer).map(Self)
+    }
+}
+
+/// The reader of a [`Pruned`]. Its recursion ends at `serde_json`'s limit of 128 levels.
+#[derive(Clone, Copy)]
+struct Pruner<'a> {
+    /// The number of values that may still be kept.
+    left: &'a Cell<usize>,
+}
+
+impl<'de> DeserializeSeed<'de> for Pruner<'_> {
+    type Value = Value;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
+        self.left.set(self.left.get().checked_sub(1).ok_or_else(|| D::Error::custom("too many values"))?);
+        deserializer.deserialize_any(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Pruner<'_> {
+    type Value = Value;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("JSON")
+    }
+
+    fn visit_unit<E>(self) -> Result<Value, E> {
+        Ok(Value::Null)
+    }
+
+    fn visit_bool<E>(self, value: bool) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_u64<E>(self, value: u64) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_i64<E>(self, value: i64) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_f64<E>(self, value: f64) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_str<E>(self, value: &str) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Value, A::Error> {
+        let mut kept = Vec::new();
+        while let Some(item) = list.next_element_seed(self)? {
+            kept.push(item);
+        }
+        Ok(kept.into())
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Value, A::Error> {
+        let mut kept = Map::new();
+        while let Some(key) = map.next_key::<String>()? {
+            if KEPT.contains(&key.as_str()) {
+                kept.insert(key, map.next_value_seed(self)?);
+            } else {
+                map.next_value::<IgnoredAny>()?;
+            }
+        }
+        Ok(kept.into())
+    }
+}
+
+pub(super) fn is_genesis(head: &str, keys: &[String]) -> bool {
+    json::has_any(keys, &["genesis_time", "chain_id", "app_state", "validators"])
+        || json::has_any(keys, &["result", "genesis", "consensus"]) && is_wrapped(head)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::survive::import::tests::{GENESIS, GENTXS, notes, refusal, summary};
+
+    #[test]
+    fn powers_are_exact_wherever_the_list_stands() {
+        let expected = "alpha 576460752303423489, validator-2 10, stake 7";
+        assert_eq!(summary(GENESIS), expected);
+        assert_eq!(
+            summary(&format!(r#"{{"jsonrpc": "2.0", "result": {{"genesis": {GENESIS}}}}}"#)),
+            expected
+        );
+        assert_eq!(
+            summary(&format!(r#"{{"app_name": "simd", "chain_id": "x", "consensus": {GENESIS}}}"#)),
+            expected
+        );
+    }
+
+    #[test]
+    fn gentxs_and_staking_stand_in_for_an_empty_list() {
+        assert_eq!(summary(GENTXS), "big 90, old 50, bonded 20");
+        assert!(notes(GENTXS).contains("divided by 1000000,") && notes(GENTXS).ends_with("1 of 4."));
+        let wei = GENTXS.replace("000000\"", "000000000000000000000000\"");
+        assert_eq!(summary(&wei), "big 90000000, old 50000000, bonded 20000000");
+    }
+
+    #[test]
+    fn a_consumer_chain_has_the_validators_of_its_provider() {
+        let set = r#""initial_val_set": [{"power": "8"}, {"power": "3"}]"#;
+        for module in [set.to_owned(), format!(r#""initial_val_set": [], "provider": {{{set}}}"#)] {
+            let text =
+                GENTXS.replacen("\"genutil\"", &format!(r#""ccvconsumer": {{{module}}}, "genutil""#), 1);
+            assert_eq!(summary(&text), "validator-1 8, validator-2 3");
+        }
+    }
+
+    #[test]
+    fn a_second_file_is_noted() {
+        assert!(notes(&format!("{GENESIS}{GENESIS}")).contains("is left out"));
+    }
+
+    #[test]
+    fn the_pages_of_the_rpc_must_be_complete() {
+        let page = |address| {
+            format!(
+                r#"{{"result": {{"validators": [{{"address": "{address}", "voting_power": "5"}}], "total": "2"}}}}"#
+            )
+        };
+        assert_eq!(
+            summary(&format!("{}\n$ curl …\n{}", page("A"), page("B"))),
+            "validator-1 5, validator-2 5"
+        );
+        assert!(refusal(&page("A")).to_string().contains("all 2 validators"));
+        assert_eq!(refusal(&(page("A") + &page("A"))).path, "validators[0].address");
+    }
+
+    #[test]
+    fn accounts_do_not_count_towards_the_limit() {
+        let accounts = r#"{"address": "a", "amount": "1"},"#.repeat(super::VALUES_MAX / 2);
+        let with =
+            |key| format!(r#"{{"app_state": {{"{key}": [{accounts} 0]}}, "validators": [{{"power": 1}}]}}"#);
+        assert_eq!(summary(&with("bank")), "validator-1 1");
+        assert!(refusal(&with("staking")).to_string().contains("more values"));
+    }
+
+    #[test]
+    fn mistakes_are_refused_with_their_place() {
+        for power in ["0", "-1", "1.5", "1152921504606846977"] {
+            assert_eq!(
+                refusal(&GENESIS.replace("\"10\"", &format!("\"{power}\""))).path,
+                "validators[1].power"
+            );
+        }
+        assert_eq!(refusal("$ cat genesis.json\n{\"chain_id\": \"x\",\n\"validators\": [}").path, "line 3");
+        assert!(
+            refusal(r#"{"chain_id": "x", "validators": null}"#).to_string().contains("without validators")
+        );
+    }
+}

@@ -1,0 +1,46 @@
+//! The descriptor of CometBFT.
+
+crate::model::translations!(crate::survive::systems::cometbft);
+
+mod import;
+mod rule;
+
+use super::Descriptor;
+use crate::quorum::Stake;
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::{Format, Sign};
+use crate::survive::model::profile::{Design, Profile, Service};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Attribute, Cluster, NODES_MAX};
+use crate::survive::simulation::{Model, more_than, ruled, stakes};
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    profile: Profile {
+        aliases: &["tendermint"],
+        service: Service::Blocks,
+        attributes: &[Attribute::Votes],
+        nodes_max: NODES_MAX,
+        votes_max: Stake::MAX,
+        ..Profile::new("cometbft", "CometBFT", Design::Peers, new_rule, recovery)
+    },
+    formats: &[Format {
+        is_large: true,
+        ..Format::new(1, Sign::Object { key: "\"validators\"", test: import::is_genesis }, import::read)
+    }],
+    changes: &[],
+    model: Model {
+        relays: true,
+        ..Model::new(|cluster, _, _, _| ruled("tendermint", &more_than((2, 3), &stakes(cluster))?))
+    },
+};
+
+fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(rule::CometBft::new(cluster)))
+}
+
+fn recovery() -> Words {
+    words!(
+        "If the others are gone for good, the rest can agree on a hard fork, whose genesis has other \
+                 validators and the state that the application exports: blocks after that state are lost."
+    )
+}

@@ -1,0 +1,225 @@
+//! The output of `consul operator raft list-peers`, and with it that of `consul operator autopilot get-config`.
+//!
+//! Nomad prints the same table. Its rows are left out, or refused if there are no others.
+
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::lists::{List, Lists, below_empty_line, gap, repeated};
+use crate::survive::input::names;
+use crate::survive::input::source::{Line, left_out, lines, refuse_line};
+use crate::survive::model::{Cluster, Member, System};
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// The settings of autopilot that are modelled.
+const SETTINGS: [&str; 2] = ["CleanupDeadServers", "MinQuorum"];
+
+/// The settings with which Consul Enterprise promotes and demotes servers by itself, unless they are empty.
+const TAGS: [&str; 2] = ["RedundancyZoneTag", "UpgradeVersionTag"];
+
+/// A server, as it is listed.
+struct Peer<'a> {
+    node: &'a str,
+    id: &'a str,
+    address: &'a str,
+    leads: bool,
+    is_voter: bool,
+}
+
+impl Peer<'_> {
+    /// Whether this is a server of Nomad: by the default ports, or else by the command or Nomad's default region.
+    fn is_of_nomad(&self, asks_nomad: bool) -> bool {
+        self.address.ends_with(":4647")
+            || !self.address.ends_with(":8300") && (asks_nomad || self.node.ends_with(".global"))
+    }
+}
+
+/// Whether a text has a row of the table.
+pub(super) fn is_list(text: &str) -> bool {
+    lines(text).any(|line| peer(line.text).is_some())
+}
+
+/// Reads the servers.
+pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+    let (mut lists, mut others, mut settings) = (Lists::new(), Vec::new(), Vec::new());
+    let (mut is_in_table, mut asks_nomad, mut first_of_nomad) = (false, false, None);
+    for line in lines(text) {
+        if let Some(peer) = peer(line.text) {
+            if peer.is_of_nomad(asks_nomad) {
+                first_of_nomad.get_or_insert(line.number);
+                others.push(line);
+            } else {
+                lists.push(line, peer);
+            }
+            is_in_table = true;
+            continue;
+        }
+        let words: Vec<&str> = line.text.split_whitespace().collect();
+        if let Some([program, _]) = words.windows(2).find(|pair| pair[1] == "operator") {
+            asks_nomad = program.ends_with("nomad");
+        }
+        let has_address = !line.is_prompt() && words.iter().skip(1).any(|word| is_id_or_address(word));
+        let has_vote = words.windows(2).any(|pair| matches!(pair, ["leader" | "follower", "true" | "false"]));
+        match words.as_slice() {
+            [key, "=", value] if SETTINGS.contains(key) && !asks_nomad => {
+                settings.push((line, option(line, key, value)?))
+            }
+            [key, "=", "\"\""] if TAGS.contains(key) => {}
+            _ if TAGS.iter().any(|key| line.text.contains(key)) => notes.push(line.not_modelled()),
+            _ if is_in_table && (has_address || has_vote) => {
+                return Err(
+                    line.refuse(words!("a whole server, as `consul operator raft list-peers` prints it"))
+                );
+            }
+            _ if has_address || has_vote || SETTINGS.iter().any(|key| line.text.contains(key)) => {
+                others.push(line)
+            }
+            _ => {}
+        }
+        // Neither a comment nor the end of a wrapped row ends a list.
+        is_in_table = words.starts_with(&["Node", "ID"]);
+        lists.is_open &= !is_in_table && !line.is_prompt() && !line.text.contains("list-peers");
+    }
+    let mut replaced = Vec::new();
+    let peers = lists.last(|peer| (peer.id, peer.is_voter), &mut replaced);
+    let start = peers.first().map(|(line, _)| line.number);
+    if let (None, Some(number)) = (start, first_of_nomad) {
+        let found = words!("one of Nomad, which is not modelled");
+        return Err(refuse_line(number, words!("a server of Consul"), found));
+    }
+    // Settings above the last of several lists may be those of another cluster.
+    let is_earlier = |(line, _): &(Line<'_>, _)| !replaced.is_empty() && Some(line.number) < start;
+    let (earlier, settings): (Vec<_>, Vec<_>) = settings.into_iter().partition(is_earlier);
+    others.extend(earlier.into_iter().map(|(line, _)| line));
+    others.sort_by_key(|line| line.number);
+    notes.extend(left_out(others).into_iter().chain(replaced));
+    notes.extend(below_empty_line(text, &peers).or_else(|| below_label(text, &peers)).map(gap));
+    let options = settings.into_iter().map(|(_, option)| option).collect();
+    Ok(Cluster { options, ..Cluster::new(System::Consul, servers(peers, notes)?) })
+}
+
+/// The first row below a comment or a label, such as `dc2:`, within a list.
+fn below_label<'a>(text: &str, peers: &List<'a, Peer<'a>>) -> Option<Line<'a>> {
+    let first = peers.first()?.0.number;
+    let label = lines(text)
+        .find(|line| line.number > first && (line.text.starts_with('#') || line.text.ends_with(':')))?;
+    peers.iter().map(|(line, _)| *line).find(|line| line.number > label.number)
+}
+
+/// The nodes of one list.
+fn servers(peers: List<'_, Peer<'_>>, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal> {
+    if let Some((line, _)) = peers.iter().filter(|(_, peer)| peer.leads).nth(1) {
+        return Err(
+            line.refuse(words!("a follower, as the list has a leader above (give one list at a time)"))
+        );
+    }
+    let (mut nodes, mut ids) = (Vec::new(), BTreeSet::new());
+    for (line, peer) in peers {
+        if !ids.insert(peer.id) {
+            return Err(repeated(line));
+        }
+        let name = if peer.node == "(unknown)" { "" } else { peer.node };
+        nodes.push(Member { learner: !peer.is_voter, ..Member::new(name) });
+    }
+    if nodes.iter().any(|node| node.learner) {
+        notes.push(words!(
+            "A server that does not vote is taken to stay so, though autopilot promotes a new one once it \
+             is stable."
+        ));
+    }
+    names::assign(&mut nodes, |index| format!("consul-{}", index + 1));
+    Ok(nodes)
+}
+
+fn option(line: Line<'_>, key: &str, value: &str) -> Result<(String, Value), Refusal> {
+    match (key, value) {
+        ("MinQuorum", _) => Ok(("min_quorum".into(), line.whole_number(value)?.into())),
+        (_, "true" | "false") => Ok(("cleanup_dead_servers".into(), value.into())),
+        _ => Err(line.refuse(words!("true or false"))),
+    }
+}
+
+/// Reads `node id address state voter`, and passes over the columns that later versions have added.
+fn peer(line: &str) -> Option<Peer<'_>> {
+    let words: Vec<&str> = line.split_whitespace().take(5).collect();
+    let [node, id, address, state @ ("leader" | "follower"), voter] = words[..] else { return None };
+    let is_voter = voter.parse().ok().filter(|_| address.contains(':') && !node.starts_with('#'))?;
+    Some(Peer { node, id, address, leads: state == "leader", is_voter })
+}
+
+/// Whether a word is `host:port`, or the start of a UUID.
+fn is_id_or_address(word: &str) -> bool {
+    word.rsplit_once(':').is_some_and(|(_, port)| port.len() > 2 && port.parse::<u16>().is_ok())
+        || word
+            .split('-')
+            .next()
+            .is_some_and(|start| start.len() == 8 && u32::from_str_radix(start, 16).is_ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::survive::import;
+    use crate::survive::import::tests::{CONSUL, notes, refusal, summary};
+    use serde_json::{Value, json};
+
+    #[test]
+    fn servers_and_their_autopilot() {
+        assert_eq!(summary(CONSUL), "kv-a 1, kv-b 1, consul-3 1, kv-d learner");
+        let text = format!(
+            "{CONSUL}$ consul operator autopilot get-config\nCleanupDeadServers = false\nMinQuorum = 3"
+        );
+        assert_eq!(notes(&format!("{text}\nRedundancyZoneTag = \"\"")), notes(CONSUL));
+        let options = Value::from(import(&text).expect("a cluster").cluster.options);
+        assert_eq!(options, json!({"cleanup_dead_servers": "false", "min_quorum": 3}));
+    }
+
+    #[test]
+    fn nomad_is_not_taken_for_consul() {
+        let nomad = CONSUL.replace(":8300", ":4647");
+        let moved = CONSUL.replace(":8300", ":5647");
+        let asked = format!("$ nomad operator raft list-peers\n{moved}");
+        for text in [&nomad, &asked, "a.global 1 10.0.0.1:5647 leader true"] {
+            assert!(refusal(text).to_string().contains("one of Nomad"), "{text}");
+        }
+        assert_eq!(
+            summary(&format!("me@nomad:~$ consul operator raft list-peers\n{moved}")),
+            summary(CONSUL)
+        );
+        let both = format!("{CONSUL}{nomad}$ nomad operator autopilot get-config\nMinQuorum = 3");
+        assert_eq!(import(&both).expect("a cluster").cluster, import(CONSUL).expect("a cluster").cluster);
+        assert!(notes(&both).starts_with("Line 7: `kv-a") && notes(&both).contains("up to line 12"));
+    }
+
+    #[test]
+    fn a_list_ends_only_where_another_begins() {
+        assert_eq!(import(&CONSUL.replace("\nkv-d", "\ncommits\nkv-d")), import(CONSUL));
+        for label in ["\n# new\nkv-d", "\ndc2:\nkv-d"] {
+            let text = CONSUL.replace("\nkv-d", label);
+            assert_eq!(summary(&text), summary(CONSUL));
+            assert!(notes(&text).starts_with("Line 6: the list has a gap"), "{label}");
+        }
+        let asked_again =
+            format!("{CONSUL}# consul operator raft list-peers -stale\nfar 1 10.0.0.9:8300 follower true");
+        assert_eq!(summary(&asked_again), "far 1");
+        assert_eq!(refusal(&format!("{CONSUL}far 1 10.0.0.9:8300 leader true")).path, "line 6");
+        let spaced = CONSUL.replace("\nkv-d", "\n\nkv-d");
+        assert_eq!(summary(&spaced), summary(CONSUL));
+        assert!(notes(&spaced).starts_with("Line 6: the list has a gap"));
+        let two = format!("{CONSUL}MinQuorum = 3\n$ next\nfar 1 10.0.0.9:8300 leader true");
+        assert!(import(&two).expect("a cluster").cluster.options.is_empty());
+        assert!(notes(&two).starts_with("Line 6: `MinQuorum = 3` is left out"));
+    }
+
+    #[test]
+    fn every_row_is_accounted_for() {
+        for (whole, broken) in
+            [("leader ", "leadr "), ("false", "fal"), ("kv-d", "#kv-d"), ("kv-d", "> kv-d")]
+        {
+            assert!(refusal(&CONSUL.replace(whole, broken)).to_string().contains("a whole server"));
+        }
+        let two = format!("{CONSUL}Node ID Address State Voter\nfar 1 10.0.0.9:8300 leader true");
+        assert_eq!(summary(&two), "far 1");
+        assert!(notes(&two).starts_with("Line 7: another list"));
+        let members = format!("{CONSUL}Node Address Status Type\nweb 10.0.0.9:8301 alive client");
+        assert!(notes(&members).starts_with("Line 7: `web"));
+    }
+}

@@ -1,0 +1,20 @@
+//! Simulates Consul with Raft.
+
+use crate::scenario::{Scenario, Words, words};
+use crate::survive::model::{Cluster, Step};
+use crate::survive::simulation::{Cast, stakes, voting};
+
+pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
+    if needs_order(cluster, steps) {
+        return Err(words!("No run shows this row: the model has no autopilot that removes dead servers."));
+    }
+    voting("raft", &stakes(cluster))
+}
+
+/// Whether the answer after any of these steps would differ if the losses had come at once.
+fn needs_order(cluster: &Cluster, steps: &[Step]) -> bool {
+    (2..=steps.len()).map(|count| &steps[..count]).any(|steps| {
+        let at_once = Step::lose(steps.iter().flat_map(|step| step.losses.clone()).collect());
+        cluster.after(steps) != cluster.after(&[at_once])
+    })
+}

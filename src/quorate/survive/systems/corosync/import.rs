@@ -1,0 +1,442 @@
+//! `corosync.conf`: its `nodelist` and its `quorum` section, with the defaults of `votequorum_readconfig`.
+
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::lists::replaces;
+use crate::survive::input::names;
+use crate::survive::input::source::{Line, left_out, lines, refuse_line, whole};
+use crate::survive::model::{Cluster, Member, System};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::net::Ipv4Addr;
+
+/// The greatest depth of sections. corosync's own go three deep.
+const DEPTH_MAX: usize = 8;
+
+/// The greatest number of nodes.
+const NODES_MAX: u64 = System::Corosync.nodes_max() as u64;
+
+/// The greatest node id that is kept. Greater ones are usually IPv4 addresses, written as one number.
+const ID_MAX: u64 = 999;
+
+/// The settings that bear on the quorum, and have no effect outside of their sections.
+#[rustfmt::skip]
+const SETTINGS: [&str; 14] = [
+    "two_node", "wait_for_all", "last_man_standing", "last_man_standing_window", "auto_tie_breaker",
+    "auto_tie_breaker_node", "expected_votes", "allow_downscale", "votes", "quorum_votes", "node", "device",
+    "algorithm", "tie_breaker",
+];
+
+/// A `key: value` line, or the opening of a section.
+struct Entry<'a> {
+    line: Line<'a>,
+    /// The sections and the key, such as `quorum.device.votes`.
+    path: String,
+    /// Nothing for a section.
+    value: Option<&'a str>,
+}
+
+/// The nodes, with their ids as they stand in the file.
+pub(super) struct Nodelist {
+    /// A quorum device may be the last, and has no id.
+    pub nodes: Vec<Member>,
+    pub ids: Vec<u64>,
+    /// Whether the ids are only the places in the list, as the file does not tell the real ones.
+    pub is_guessed: bool,
+}
+
+/// Whether a text has one of corosync's sections.
+pub(super) fn is_config(text: &str) -> bool {
+    let opens = |line: Line<'_>| {
+        section(line.text).is_some_and(|name| matches!(name, "totem" | "nodelist" | "quorum"))
+    };
+    lines(text).any(opens)
+}
+
+/// Reads the cluster. A quorum device is its last node.
+pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+    let entries = last_file(entries(text)?, notes);
+    notes.extend(left_out(entries.iter().filter(|entry| entry.is_stray()).map(|entry| entry.line)));
+    let mut list = nodelist(&entries)?;
+    if list.nodes.is_empty() {
+        list = unlisted(&entries, notes)?;
+    }
+    if find(&entries, "quorum.provider").is_none() {
+        notes.push(words!(
+            "The file has no `provider: corosync_votequorum`. It is assumed: without it, corosync is always quorate."
+        ));
+    }
+    let mut cluster = Cluster::new(System::Corosync, Vec::new());
+    let device = device(&entries, &list, notes)?;
+    for Entry { line, path, value } in &entries {
+        let (Some(key), Some(value)) = (path.strip_prefix("quorum."), *value) else { continue };
+        if (device.is_some() || !key.starts_with("device."))
+            && let Some(option) = option(*line, key, value, &list, notes)?
+        {
+            cluster.options.insert(key.trim_start_matches("device.net.").into(), option);
+        }
+    }
+    let breaks_ties = device.is_some() || cluster.options.get("auto_tie_breaker") == Some(&true.into());
+    if list.is_guessed && breaks_ties {
+        notes.push(words!(
+            "The file does not give every node's id, so ties are broken by the order of the nodes."
+        ));
+    }
+    let ring = list.nodes.len();
+    list.nodes.extend(device);
+    cluster.nodes = list.named();
+    cluster.check().map_err(|refusal| at_its_line(refusal, &entries, ring))?;
+    Ok(cluster)
+}
+
+/// The entries of the last of several files. A file has one `nodelist`, and the next begins where a section is repeated.
+fn last_file<'a>(mut entries: Vec<Entry<'a>>, notes: &mut Vec<Words>) -> Vec<Entry<'a>> {
+    let Some(last) = entries.iter().rposition(|entry| entry.path == "nodelist") else { return entries };
+    let Some(earlier) = entries[..last].iter().rposition(|entry| entry.path == "nodelist") else {
+        return entries;
+    };
+    notes.push(replaces(entries[last].line.number, entries[earlier].line.number));
+    let mut seen = BTreeSet::new();
+    let is_repeated = |(at, entry): (usize, &Entry<'_>)| {
+        entry.value.is_none() && !entry.path.contains('.') && !seen.insert(entry.path.clone()) && at > earlier
+    };
+    let start = entries.iter().enumerate().position(is_repeated).unwrap_or(last);
+    entries.split_off(start)
+}
+
+impl Entry<'_> {
+    /// Whether this looks as if it bore on the quorum, and stands where it is not read.
+    fn is_stray(&self) -> bool {
+        match self.path.strip_prefix("nodelist.node.") {
+            Some(key) => !(matches!(key, "name" | "nodeid" | "quorum_votes") || key.ends_with("_addr")),
+            None if self.path.starts_with("quorum.") || self.path == "nodelist.node" => false,
+            None => self.path.rsplit('.').next().is_some_and(|key| SETTINGS.contains(&key)),
+        }
+    }
+}
+
+/// Moves the refusal of an option or of the device's votes from the cluster's document to the line in the file.
+fn at_its_line(refusal: Refusal, entries: &[Entry<'_>], device: usize) -> Refusal {
+    let setting = match refusal.path.strip_prefix("options.") {
+        Some(key) => find(entries, &format!("quorum.{key}")),
+        None => {
+            find(entries, "quorum.device.votes").filter(|_| refusal.path == format!("nodes[{device}].votes"))
+        }
+    };
+    match setting {
+        Some((line, _)) => line.refuse(refusal.expected),
+        None => refusal,
+    }
+}
+
+/// The value of a setting of the `quorum` section as an option, if it is one.
+fn option(
+    line: Line<'_>,
+    key: &str,
+    value: &str,
+    list: &Nodelist,
+    notes: &mut Vec<Words>,
+) -> Result<Option<Value>, Refusal> {
+    let id = |word: &str| {
+        let id = word.parse().ok().filter(|id| list.ids.contains(id));
+        id.map(|id| list.public_id(id)).ok_or_else(|| {
+            line.refuse(words!("a setting with `lowest`, `highest` or the ids of listed nodes"))
+        })
+    };
+    Ok(match (key, value) {
+        ("two_node" | "wait_for_all" | "last_man_standing" | "auto_tie_breaker", _) => {
+            Some((line.whole_number(value)? != 0).into())
+        }
+        // corosync takes 0 expected votes for none given.
+        ("expected_votes", "0") => None,
+        ("last_man_standing_window" | "expected_votes", _) => Some(line.whole_number(value)?.into()),
+        ("auto_tie_breaker_node" | "device.net.tie_breaker", "lowest" | "highest")
+        | ("device.net.algorithm", "ffsplit" | "lms") => Some(value.into()),
+        ("auto_tie_breaker_node", _) => {
+            Some(value.split_whitespace().map(id).collect::<Result<Vec<_>, _>>()?.into())
+        }
+        ("device.net.tie_breaker", _) => Some(id(value)?.into()),
+        // These are the defaults, are read with the device, or change only how it is reached.
+        ("provider", "corosync_votequorum")
+        | ("device.model", "net")
+        | ("votes", "1")
+        | ("allow_downscale" | "expected_votes_tracking" | "device.master_wins", "0")
+        | ("device.heuristics.mode", "off")
+        | ("device.votes" | "device.timeout" | "device.sync_timeout", _)
+        | (
+            "device.net.host"
+            | "device.net.port"
+            | "device.net.tls"
+            | "device.net.connect_timeout"
+            | "device.net.force_ip_version",
+            _,
+        ) => None,
+        ("provider" | "allow_downscale" | "device.model" | "device.net.algorithm", _) => {
+            return Err(line.refuse_setting());
+        }
+        // Heuristics run only if `mode` says so.
+        _ if key.starts_with("device.heuristics.") && key != "device.heuristics.mode" => None,
+        _ => {
+            notes.push(line.not_modelled());
+            None
+        }
+    })
+}
+
+/// The quorum device, if there is one.
+fn device(entries: &[Entry<'_>], list: &Nodelist, notes: &mut Vec<Words>) -> Result<Option<Member>, Refusal> {
+    let Some((model, _)) = find(entries, "quorum.device.model").filter(|(_, model)| !model.is_empty()) else {
+        if let Some(section) = entries.iter().find(|entry| entry.path == "quorum.device") {
+            notes.push(words!(
+                "Line {line}: the device has no `model`, so corosync does not use it.",
+                line = section.line.number
+            ));
+        }
+        return Ok(None);
+    };
+    let mut device = Member::new("");
+    device.arbiter = true;
+    device.votes = if let Some((line, votes)) = find(entries, "quorum.device.votes") {
+        line.whole_number(votes)?.into()
+    } else if list.nodes.iter().all(|node| node.votes.get() == 1) {
+        // The default does not depend on the algorithm, though `ffsplit` is made for one vote.
+        let votes = list.nodes.len().saturating_sub(1) as u64;
+        let algorithm = find(entries, "quorum.device.net.algorithm");
+        if let Some((line, "ffsplit")) = algorithm.filter(|_| votes != 1) {
+            return Err(line.refuse(words!("`lms`, unless the device has `votes: 1`")));
+        }
+        if votes != 1 && algorithm.is_none() {
+            notes.push(words!(
+                "Line {line}: the device has no `votes`, so corosync gives it {votes}, though `ffsplit` needs `votes: 1`.",
+                line = model.number,
+                votes
+            ));
+        }
+        votes.into()
+    } else {
+        return Err(model.refuse(words!("followed by the device's `votes`, as not every node has one vote")));
+    };
+    Ok(Some(device))
+}
+
+fn nodelist(entries: &[Entry<'_>]) -> Result<Nodelist, Refusal> {
+    let (mut nodes, mut ids) = (Vec::new(), Vec::new());
+    for node in entries.chunk_by(|_, next| next.path.starts_with("nodelist.node.")) {
+        let Some(opening) = node.first().filter(|entry| entry.path == "nodelist.node") else { continue };
+        if nodes.len() as u64 == NODES_MAX {
+            return Err(opening.line.refuse(words!("one of at most {NODES_MAX} nodes", NODES_MAX)));
+        }
+        let field = |key| find(node, &format!("nodelist.node.{key}"));
+        let address = field("ring0_addr").map_or("", |(_, address)| address);
+        let name = field("name").map(|(_, name)| name).filter(|name| names::public(name).is_some());
+        let mut member = Member::new(name.unwrap_or(address));
+        if let Some((line, votes)) = field("quorum_votes") {
+            member.votes = line.whole_number(votes)?.into();
+        }
+        let id = match field("nodeid") {
+            Some((line, id)) => Some(line.whole_number(id)?),
+            // corosync 2 makes a missing id from the IPv4 address.
+            None => address.parse().ok().map(|address: Ipv4Addr| address.to_bits().into()),
+        };
+        if id.is_some() && ids.contains(&id) {
+            let line = field("nodeid").map_or(opening.line, |(line, _)| line);
+            return Err(line.refuse(words!("a member that is not listed above")));
+        }
+        ids.push(id);
+        nodes.push(member);
+    }
+    let known: Option<Vec<u64>> = ids.into_iter().collect();
+    let is_guessed = known.is_none();
+    Ok(Nodelist { ids: known.unwrap_or_else(|| (1..=nodes.len() as u64).collect()), nodes, is_guessed })
+}
+
+/// The nodes of a multicast cluster, of which the file tells only the votes.
+fn unlisted(entries: &[Entry<'_>], notes: &mut Vec<Words>) -> Result<Nodelist, Refusal> {
+    let Some((line, votes)) = find(entries, "quorum.expected_votes") else {
+        return Err(whole(
+            words!("a `corosync.conf` with a `nodelist` or `expected_votes`"),
+            words!("one with neither"),
+        ));
+    };
+    let device =
+        find(entries, "quorum.device.votes").map_or(Ok(0), |(line, votes)| line.whole_number(votes))?;
+    let count = line.whole_number(votes)?.saturating_sub(device);
+    if !(1..=NODES_MAX).contains(&count) {
+        return Err(
+            line.refuse(words!("the votes of 1 to {NODES_MAX} nodes, as there is no `nodelist`", NODES_MAX))
+        );
+    }
+    notes.push(words!(
+        "Line {line}: there is no `nodelist`, so each expected vote is taken for a node.",
+        line = line.number
+    ));
+    Ok(Nodelist {
+        nodes: vec![Member::new(""); count as usize],
+        ids: (1..=count).collect(),
+        is_guessed: true,
+    })
+}
+
+impl Nodelist {
+    /// The nodes with their final ids and names.
+    pub fn named(&self) -> Vec<Member> {
+        let mut nodes = self.nodes.clone();
+        if !self.is_in_order() {
+            nodes.iter_mut().zip(&self.ids).for_each(|(node, id)| node.id = Some(self.public_id(*id)));
+        }
+        let numbered = |index| {
+            self.ids.get(index).map_or("qdevice".into(), |&id| format!("node-{}", self.public_id(id)))
+        };
+        names::assign(&mut nodes, numbered);
+        nodes
+    }
+
+    /// The id itself, or its rank if ids may be addresses. Only their order breaks ties.
+    fn public_id(&self, id: u64) -> u64 {
+        let are_small = self.ids.iter().all(|&id| id <= ID_MAX);
+        if are_small { id } else { self.ids.iter().filter(|&&other| other <= id).count() as u64 }
+    }
+
+    /// Whether each id is the node's number in the list, which a cluster need not say.
+    fn is_in_order(&self) -> bool {
+        self.ids.iter().zip(1..).all(|(&id, number)| self.public_id(id) == number)
+    }
+}
+
+/// The last setting with this path, which is the one that counts.
+fn find<'a>(entries: &[Entry<'a>], path: &str) -> Option<(Line<'a>, &'a str)> {
+    entries.iter().rev().find_map(|entry| Some((entry.line, entry.value.filter(|_| entry.path == path)?)))
+}
+
+/// The name of the section that a line opens.
+fn section(line: &str) -> Option<&str> {
+    let name = uncommented(line).strip_suffix('{')?.trim_end();
+    (name.len() <= 64 && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')).then_some(name)
+}
+
+/// A line without its comment. corosync takes only whole lines for comments, but guides annotate settings.
+fn uncommented(line: &str) -> &str {
+    line.split('#').next().unwrap_or(line).trim_end()
+}
+
+fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
+    let (mut entries, mut open) = (Vec::new(), Vec::<(&str, Line<'_>)>::new());
+    for line in lines(text) {
+        let path = |last| open.iter().map(|(name, _)| *name).chain([last]).collect::<Vec<_>>().join(".");
+        let content = uncommented(line.text);
+        let setting =
+            content.split_once(':').filter(|(key, _)| !key.contains(['{', '}']) && !content.ends_with('{'));
+        if let Some(name) = section(content) {
+            // corosync would take the section for a part of the one above, and then miss a brace at the end.
+            if let Some((_, outer)) =
+                open.last().filter(|(outer, _)| *outer == name || matches!(name, "nodelist" | "quorum"))
+            {
+                return Err(unclosed(*outer));
+            }
+            if open.len() == DEPTH_MAX {
+                return Err(line.refuse(words!("`key: value`, or the opening or the end of a section")));
+            }
+            entries.push(Entry { line, path: path(name), value: None });
+            open.push((name, line));
+        } else if content == "}" {
+            open.pop().ok_or_else(|| line.refuse(words!("the end of a section that is open")))?;
+        } else if let Some((key, value)) =
+            content.split_once('=').filter(|(key, _)| open.is_empty() && SETTINGS.contains(&key.trim()))
+        {
+            entries.push(Entry { line, path: key.trim().into(), value: Some(value) });
+        } else if content.is_empty() || open.is_empty() && setting.is_none() && !content.contains('{') {
+            // Outside of all sections there may be the prompts of a shell.
+        } else if let Some((key, value)) = setting {
+            entries.push(Entry { line, path: path(key.trim()), value: Some(value.trim()) });
+        } else {
+            return Err(line.refuse(words!("`key: value`, or the opening or the end of a section")));
+        }
+    }
+    open.last().map_or(Ok(entries), |(_, line)| Err(unclosed(*line)))
+}
+
+fn unclosed(opening: Line<'_>) -> Refusal {
+    refuse_line(
+        opening.number,
+        words!("a section that is closed"),
+        words!("one whose closing brace is missing"),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::survive::import;
+    use crate::survive::import::tests::{COROSYNC, notes, refusal, summary};
+    use serde_json::{Value, json};
+
+    /// A file whose `quorum` section has its own settings from line 3 on.
+    fn file(quorum: &str, ids: &[u64]) -> String {
+        let nodes: String = ids.iter().map(|id| format!("node {{\nnodeid: {id}\n}}\n")).collect();
+        format!("quorum {{\nprovider: corosync_votequorum\n{quorum}\n}}\nnodelist {{\n{nodes}}}")
+    }
+
+    fn options(text: &str) -> Value {
+        import(text).expect("a cluster").cluster.options.into()
+    }
+
+    #[test]
+    fn a_pair_with_a_quorum_device() {
+        assert_eq!(summary(COROSYNC), "pve-a 1 id=2, node-1 1 id=1, qdevice 1 arbiter");
+        assert_eq!(options(COROSYNC), json!({"algorithm": "ffsplit", "tie_breaker": 2}));
+        assert_eq!(notes(COROSYNC), "");
+    }
+
+    #[test]
+    fn a_device_has_one_vote_fewer_than_there_are_nodes() {
+        let lms = file("device {\nmodel: net\nnet {\nalgorithm: lms\n}\n}", &[1, 2, 3]);
+        assert_eq!(summary(&lms), "node-1 1, node-2 1, node-3 1, qdevice 2 arbiter");
+    }
+
+    #[test]
+    fn ids_that_are_addresses_become_their_ranks() {
+        let text = file("auto_tie_breaker: 1\nauto_tie_breaker_node: 167772170", &[167_772_170, 167_772_161]);
+        assert_eq!(summary(&text), "node-2 1 id=2, node-1 1 id=1");
+        assert_eq!(options(&text), json!({"auto_tie_breaker": true, "auto_tie_breaker_node": [2]}));
+    }
+
+    #[test]
+    fn expected_votes_stand_in_for_a_nodelist() {
+        let text = file("expected_votes: 2\ntwo_node: 1\nwait_for_all: 0", &[]);
+        assert_eq!(summary(&text), "node-1 1, node-2 1");
+        assert_eq!(options(&text), json!({"expected_votes": 2, "two_node": true, "wait_for_all": false}));
+        assert!(notes(&text).starts_with("Line 3: there is no `nodelist`"));
+    }
+
+    #[test]
+    fn settings_outside_of_their_section_are_noted() {
+        for stray in ["two_node: 1", "totem {\ntwo_node: 1\n}", "node {\nnodeid: 3\n}"] {
+            assert!(notes(&format!("{}\n{stray}", file("", &[1, 2]))).contains("is left out"), "{stray}");
+        }
+        assert!(
+            notes(&file("", &[1]).replace("nodeid: 1", "quorum_vote: 2")).starts_with("Line 7: `quorum_vote")
+        );
+    }
+
+    #[test]
+    fn two_files_are_not_added_up() {
+        let text = format!("{}\n{}", file("two_node: 1", &[1, 2]), file("", &[3]));
+        assert_eq!((summary(&text), options(&text)), ("node-3 1 id=3".into(), json!({})));
+        assert!(notes(&text).contains("another list"));
+    }
+
+    #[test]
+    fn settings_that_are_not_modelled_are_noted_or_refused() {
+        let heuristics =
+            file("device {\nmodel: net\nheuristics {\nmode: on\nexec_ping: ping ${GW}\n}\n}", &[1, 2]);
+        assert!(notes(&heuristics).starts_with("Line 6: `mode: on` is not modelled"));
+        assert!(notes(&file("two_nodes: 1", &[1, 2])).starts_with("Line 3: `two_nodes: 1`"));
+        for broken in ["allow_downscale: 1", "two_node: yes", "two_node 1", "auto_tie_breaker_node: 9"] {
+            assert_eq!(refusal(&file(broken, &[1, 2])).path, "line 3", "{broken}");
+        }
+        assert_eq!(refusal(&file("two_node: 1\ndevice {\nmodel: net\n}", &[1, 2])).path, "line 3");
+        let ffsplit = "device {\nmodel: net\nnet {\nalgorithm: ffsplit\n}\n";
+        assert_eq!(refusal(&file(&format!("{ffsplit}}}"), &[1, 2, 3, 4])).path, "line 6");
+        assert_eq!(refusal(&file(&format!("{ffsplit}votes: 2\n}}"), &[1, 2])).path, "line 8");
+        assert_eq!(refusal(&file("", &[1, 1])).path, "line 10");
+        assert_eq!(refusal("totem {\n}\nnodelist {\nnode {\nnode {\n}\n}").path, "line 4");
+    }
+}

@@ -1,0 +1,77 @@
+//! The descriptor of corosync.
+
+crate::model::translations!(crate::survive::systems::corosync);
+
+mod import;
+mod quorumtool;
+mod rule;
+mod run;
+mod settings;
+
+use super::Descriptor;
+use crate::model::Manner;
+use crate::quorum::Stake;
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::{Format, Sign};
+use crate::survive::model::options::option;
+use crate::survive::model::profile::{Arbiters, Design, Profile, Service};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::simulation::Model;
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    profile: Profile {
+        service: Service::Quorum,
+        arbiters: Arbiters::Device(&["algorithm", "tie_breaker"]),
+        attributes: &[Attribute::Votes, Attribute::Arbiter],
+        options: &[
+            option("two_node", OptionKind::Flag),
+            option("wait_for_all", OptionKind::Flag),
+            option("last_man_standing", OptionKind::Flag),
+            option("last_man_standing_window", OptionKind::Number),
+            option("auto_tie_breaker", OptionKind::Flag),
+            option("auto_tie_breaker_node", ENDS),
+            option("expected_votes", OptionKind::Number),
+            option("algorithm", OptionKind::Choice(&["ffsplit", "lms"])),
+            option("tie_breaker", ENDS),
+        ],
+        votes_max: Stake::new(u32::MAX as u128),
+        ..Profile::new("corosync", "corosync", Design::Peers, new_rule, recovery)
+    },
+    formats: &[
+        Format::new(8, Sign::Line(import::is_config), import::read),
+        Format::new(10, Sign::Line(quorumtool::is_status), quorumtool::read),
+    ],
+    changes: &[
+        "pvecm expected",
+        "pvecm add",
+        "pvecm delnode",
+        "pvecm qdevice",
+        "quorumtool e",
+        "quorumtool v",
+        "pcs quorum update",
+        "pcs quorum expected votes",
+        "quorum device add",
+        "quorum device remove",
+        "cluster node add",
+        "cluster node remove",
+    ],
+    model: Model {
+        // corosync does not lower its expected votes for a node that leaves.
+        shutdown: Manner::Plain,
+        ..Model::new(run::of)
+    },
+};
+
+fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(rule::Corosync::new(cluster)?))
+}
+
+const ENDS: OptionKind = OptionKind::Choice(&["lowest", "highest"]);
+
+fn recovery() -> Words {
+    words!(
+        "If the others are gone for good, `corosync-quorumtool -e` lowers the expected votes: \
+                 should they still run, both sides may write."
+    )
+}

@@ -1,0 +1,83 @@
+//! Simulates corosync with dynamic voting or Raft.
+
+use super::settings::Settings;
+use crate::model::{NodeSet, PRIORITY_USUAL, SettingValue};
+use crate::quorum::{Stake, small_weights};
+use crate::scenario::{Scenario, Words, words};
+use crate::survive::model::{Answer, Cluster, Step};
+use crate::survive::simulation::{Cast, no_weights, ruled, stakes, voting};
+
+/// The most nodes whose sets are all tried, to find the votes that corosync's options amount to.
+const TRIED_MAX: usize = 10;
+
+pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
+    if let Some(settings) = Settings::of(cluster).ok().filter(|settings| is_dynamic(cluster, settings)) {
+        let mut run = voting("dynamic-voting", &stakes(cluster))?;
+        run.settings.set("tie-breaker", SettingValue::Switch(settings.tie_breakers.is_some()));
+        return Ok(run);
+    }
+    let run = votequorum(cluster, &stakes(cluster))?;
+    if !can_show(cluster, &run, steps) {
+        return Err(words!("No run shows this row: the model's votes are fixed, and corosync's are not."));
+    }
+    Ok(run)
+}
+
+/// Whether corosync counts as dynamic voting does, whose tie-breaker is the first node.
+fn is_dynamic(cluster: &Cluster, settings: &Settings) -> bool {
+    let count = cluster.nodes.len();
+    let is_plain =
+        settings.device.is_none() && !settings.two_node && settings.expected_votes == count as u128;
+    let is_in_order = settings.tie_breakers.as_ref().is_none_or(|nodes| nodes.iter().copied().eq(0..count));
+    settings.last_man_standing && is_plain && is_in_order && cluster.nodes.iter().all(|node| node.started)
+}
+
+/// Whether a run with fixed votes counts the nodes that are left as corosync does, which remembers who was there.
+fn can_show(cluster: &Cluster, run: &Scenario, steps: &[Step]) -> bool {
+    let crashes = |step: &Step| Step::of_nodes(&cluster.lost(std::slice::from_ref(step)));
+    let (lost, writes) =
+        (cluster.lost(steps), cluster.after(&steps.iter().map(crashes).collect::<Vec<_>>()).writes);
+    let up: NodeSet =
+        run.nodes().filter(|id| cluster.nodes[id.index()].started && !lost.contains(&id.index())).collect();
+    let can_elect = run.rule().is_quorum(0, up) && up.iter().any(|node| run.can_lead(node));
+    can_elect == (writes == Answer::Yes)
+}
+
+/// Raft with the votes that corosync's options amount to: another threshold, or half a vote more for a tie-breaker. The
+/// quorum device counts in every phase, so it is no arbiter here, but a voter that never leads.
+fn votequorum(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, Words> {
+    let count = stakes.len();
+    let mut run = if cluster.options.is_empty() && cluster.nodes.iter().all(|node| !node.arbiter) {
+        voting("raft", stakes)?
+    } else if count > TRIED_MAX {
+        return Err(words!(
+            "These rows open no runs: with corosync's options, a run has at most {TRIED_MAX} nodes.",
+            TRIED_MAX
+        ));
+    } else {
+        let mut started = cluster.clone();
+        started.nodes.iter_mut().for_each(|node| node.started = true);
+        let rule = started.checked_rule().map_err(|_| no_weights())?;
+        let members = |set: usize| (0..count).filter(move |node| set >> node & 1 == 1);
+        // The device alone is no partition.
+        let sets = (0..1 << count).filter(|set| members(*set).any(|node| !cluster.nodes[node].arbiter));
+        let is_quorate = |set: usize| {
+            let lost = Step::of_nodes(&members(!set).collect::<Vec<_>>());
+            rule.judge(&[lost]).verdict.outcome(cluster.system).writes == Answer::Yes
+        };
+        let (quorate, others): (Vec<usize>, Vec<usize>) = sets.partition(|set| is_quorate(*set));
+        let separated = |stakes: Vec<Stake>| {
+            let sum = |set: &usize| members(*set).map(|node| stakes[node]).sum::<Stake>();
+            let needed = quorate.iter().map(sum).min().unwrap_or(sum(&usize::MAX) + Stake::new(1));
+            others.iter().all(|set| sum(set) < needed).then(|| small_weights(&stakes, &[needed]))?
+        };
+        let favouring = |favoured: usize| {
+            let stake = |(node, own): (usize, &Stake)| *own + *own + Stake::new((node == favoured).into());
+            stakes.iter().enumerate().map(stake).collect()
+        };
+        let found = std::iter::once(stakes.to_vec()).chain((0..count).map(favouring)).find_map(separated);
+        ruled("raft", &found.ok_or_else(no_weights)?)?
+    };
+    run.priorities = cluster.nodes.iter().map(|node| if node.arbiter { 0 } else { PRIORITY_USUAL }).collect();
+    Ok(run)
+}

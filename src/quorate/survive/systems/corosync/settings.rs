@@ -1,0 +1,185 @@
+//! The options of votequorum as they take effect: corosync switches some off, and does not start with others
+//! (`votequorum_readconfig`).
+
+use crate::scenario::{Place, Refusal, Words, words};
+use crate::survive::model::check::refusal;
+use crate::survive::model::document::{switch, whole};
+use crate::survive::model::{Cluster, Member};
+use serde_json::Value;
+
+const WINDOW_MS_DEFAULT: u128 = 10_000;
+
+/// The settings in effect.
+pub(super) struct Settings {
+    pub two_node: bool,
+    pub wait_for_all: bool,
+    pub last_man_standing: bool,
+    pub window_ms: u128,
+    /// With `auto_tie_breaker`, the nodes that break a tie; the first that is a member does.
+    pub tie_breakers: Option<Vec<usize>>,
+    /// Whether those are given by id, and not as the lowest or the highest.
+    pub are_listed: bool,
+    pub expected_votes: u128,
+    pub device: Option<Device>,
+    /// What was implied or switched off.
+    pub notes: Vec<Words>,
+}
+
+/// A quorum device.
+pub(super) struct Device {
+    pub node: usize,
+    /// The nodes in the order in which it prefers their side in a tie.
+    pub preferred: Vec<usize>,
+}
+
+fn option<'a>(cluster: &'a Cluster, name: &str) -> Option<Place<'a>> {
+    cluster.options.get(name).map(|value| Place::named(&format!("options.{name}"), value))
+}
+
+/// The nodes of the ring, the lowest id first.
+pub(super) fn by_id(cluster: &Cluster) -> Vec<usize> {
+    let mut ring: Vec<usize> =
+        (0..cluster.nodes.len()).filter(|node| !cluster.nodes[*node].arbiter).collect();
+    ring.sort_by_key(|node| cluster.id_of(*node));
+    ring
+}
+
+/// Reads `lowest`, `highest` or node ids, as nodes in their order, and whether they were ids.
+fn preference(cluster: &Cluster, name: &str) -> Result<(Vec<usize>, bool), Refusal> {
+    let ring = by_id(cluster);
+    let Some(place) = option(cluster, name).filter(|place| place.word() != "lowest") else {
+        return Ok((ring, false));
+    };
+    let ids: Vec<Option<u64>> = match place.value() {
+        Some(Value::String(text)) if text == "highest" => {
+            return Ok((ring.into_iter().rev().collect(), false));
+        }
+        Some(Value::String(text)) => text.split_whitespace().map(|id| id.parse().ok()).collect(),
+        Some(Value::Array(ids)) => ids.iter().map(Value::as_u64).collect(),
+        other => vec![other.and_then(Value::as_u64)],
+    };
+    let node = |id: Option<u64>| ring.iter().copied().find(|node| Some(cluster.id_of(*node)) == id);
+    let nodes = ids.into_iter().map(node).collect::<Option<Vec<_>>>().filter(|nodes| !nodes.is_empty());
+    let expected = || words!("`lowest`, `highest` or the id of a node");
+    nodes.map(|nodes| (nodes, true)).ok_or_else(|| place.refuse(expected()))
+}
+
+impl Settings {
+    pub fn of(cluster: &Cluster) -> Result<Self, Refusal> {
+        let ring = by_id(cluster);
+        if let Some(pair) = ring.windows(2).find(|pair| cluster.id_of(pair[0]) == cluster.id_of(pair[1])) {
+            let node = if cluster.nodes[pair[1]].id.is_some() { pair[1] } else { pair[0] };
+            let expected = words!("an id that no other node has");
+            return Err(refusal(&format!("nodes[{node}].id"), cluster.id_of(node), expected));
+        }
+        let flag = |name| option(cluster, name).map(|place| switch(&place)).transpose();
+        let number = |name| option(cluster, name).map(|place| whole(&place, u32::MAX.into())).transpose();
+        let (two_node, wait_for_all) = (flag("two_node")?.unwrap_or(false), flag("wait_for_all")?);
+        let (tie_breakers, are_listed) = preference(cluster, "auto_tie_breaker_node")?;
+        let listed: u128 = cluster.nodes.iter().map(Member::weight).sum();
+        let started = cluster.nodes.iter().filter(|node| node.started).map(Member::weight).sum();
+        let mut settings = Self {
+            two_node,
+            wait_for_all: wait_for_all.unwrap_or(two_node),
+            last_man_standing: flag("last_man_standing")?.unwrap_or(false),
+            window_ms: number("last_man_standing_window")?.unwrap_or(WINDOW_MS_DEFAULT),
+            tie_breakers: flag("auto_tie_breaker")?.unwrap_or(false).then_some(tie_breakers),
+            are_listed,
+            // corosync raises the expected votes to those that it has seen.
+            expected_votes: number("expected_votes")?
+                .filter(|votes| *votes > 0)
+                .unwrap_or(listed)
+                .max(started),
+            device: None,
+            notes: Vec::new(),
+        };
+        if two_node && wait_for_all.is_none() {
+            settings.notes.push(words!("two_node implies wait_for_all."));
+        }
+        settings.read_device(cluster, &ring)?;
+        settings.switch_off(cluster, ring.len(), listed)?;
+        Ok(settings)
+    }
+
+    fn read_device(&mut self, cluster: &Cluster, ring: &[usize]) -> Result<(), Refusal> {
+        let algorithm =
+            option(cluster, "algorithm").map(|place| place.choice(&["ffsplit", "lms"])).transpose()?;
+        let (mut preferred, _) = preference(cluster, "tie_breaker")?;
+        let mut devices = (0..cluster.nodes.len()).filter(|node| cluster.nodes[*node].arbiter);
+        let Some(node) = devices.next() else {
+            if algorithm.is_some() || cluster.options.contains_key("tie_breaker") {
+                self.notes.push(words!(
+                    "algorithm and tie_breaker have no effect without a quorum device, which is a node \
+                     with `arbiter`."
+                ));
+            }
+            return Ok(());
+        };
+        if let Some(second) = devices.next() {
+            let expected = words!("left out, as corosync has one quorum device at most");
+            return Err(refusal(&format!("nodes[{second}].arbiter"), true, expected));
+        }
+        let clashes = [
+            ("two_node", self.two_node),
+            ("last_man_standing", self.last_man_standing),
+            ("auto_tie_breaker", self.tie_breakers.is_some()),
+        ];
+        if let Some((name, _)) = clashes.iter().find(|(_, is_set)| *is_set) {
+            let expected = words!("off, as corosync does not start with both it and a quorum device");
+            return Err(refusal(&format!("options.{name}"), true, expected));
+        }
+        let weighted = cluster.nodes.iter().position(|node| node.weight() != 1);
+        if let Some(index) = weighted.filter(|_| algorithm == Some(0)) {
+            let votes = cluster.nodes[index].votes.to_json();
+            return Err(refusal(
+                &format!("nodes[{index}].votes"),
+                votes,
+                words!("1 with the algorithm ffsplit"),
+            ));
+        }
+        let (votes, usual) = (cluster.nodes[node].weight(), ring.len().saturating_sub(1));
+        if algorithm == Some(1) && votes != usual as u128 {
+            self.notes.push(words!(
+                "With lms, corosync gives the quorum device {usual} votes by default; here it has {votes}.",
+                usual,
+                votes
+            ));
+        }
+        preferred.extend(ring);
+        self.device = Some(Device { node, preferred });
+        Ok(())
+    }
+
+    fn switch_off(&mut self, cluster: &Cluster, ring: usize, listed: u128) -> Result<(), Refusal> {
+        if self.two_node && self.tie_breakers.is_some() {
+            self.two_node = false;
+            self.notes.push(words!("corosync switches two_node off, as auto_tie_breaker is set."));
+        }
+        if self.two_node && ring > 2 {
+            self.notes.push(words!(
+                "two_node is meant for two nodes, but corosync keeps it on with {ring}: remove it.",
+                ring
+            ));
+        }
+        if self.tie_breakers.is_some() && listed % 2 == 1 && !self.wait_for_all {
+            if self.last_man_standing {
+                let expected = words!(
+                    "on, as corosync does not start with auto_tie_breaker, last_man_standing and an odd \
+                     number of votes without it"
+                );
+                return Err(refusal("options.wait_for_all", false, expected));
+            }
+            self.tie_breakers = None;
+            self.notes.push(words!(
+                "corosync switches auto_tie_breaker off at the start, as the number of votes is odd and \
+                 wait_for_all is not set."
+            ));
+        }
+        if self.last_man_standing && cluster.nodes.iter().any(|node| node.weight() > 1) {
+            self.last_man_standing = false;
+            self.notes
+                .push(words!("corosync switches last_man_standing off, as a node has more than 1 vote."));
+        }
+        Ok(())
+    }
+}

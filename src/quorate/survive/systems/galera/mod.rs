@@ -1,0 +1,37 @@
+//! The descriptor of Galera.
+
+crate::model::translations!(crate::survive::systems::galera);
+
+mod rule;
+mod run;
+
+use super::Descriptor;
+use crate::quorum::Stake;
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::model::profile::{Design, Profile};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Attribute, Cluster};
+use crate::survive::simulation::Model;
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    profile: Profile {
+        attributes: &[Attribute::Votes, Attribute::Arbiter],
+        votes_max: Stake::new(255),
+        counts: |node| node.started,
+        ..Profile::new("galera", "Galera", Design::Peers, new_rule, recovery)
+    },
+    formats: &[],
+    changes: &[],
+    model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
+};
+
+fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(rule::Galera::new(cluster)))
+}
+
+fn recovery() -> Words {
+    words!(
+        "If the others are gone for good, `pc.bootstrap=YES` makes a survivor the primary \
+                 component: what was written while it was outside the last one is lost."
+    )
+}

@@ -1,0 +1,129 @@
+//! Galera: a component is primary if twice its weight, and the weight that left cleanly, is more than the weight of
+//! the last primary component (`gcomm::pc::Proto::have_quorum`).
+//!
+//! Nodes relay for two others that have lost their link, so a component need not be fully connected.
+
+use crate::scenario::{Words, words};
+use crate::survive::model::damage::{Damage, Places, Weights, each};
+use crate::survive::model::finding::{Clause, Finding, Tally, Verdict};
+use crate::survive::model::rule::{Rule, no_voter};
+use crate::survive::model::{Cluster, Member, Step};
+
+pub(super) struct Galera {
+    weights: Weights,
+    nodes: Weights,
+    data: Weights,
+}
+
+impl Galera {
+    pub fn new(cluster: &Cluster) -> Self {
+        Self {
+            weights: Weights::new(cluster, Member::weight),
+            nodes: Weights::count(cluster, |_| true),
+            data: Weights::count(cluster, |node| !node.arbiter),
+        }
+    }
+
+    /// The weight of the first primary component. A node that never started never joined it.
+    fn first(&self) -> Tally {
+        let all = self.weights.left(&Damage::default()).all();
+        Tally::majority(all, all)
+    }
+}
+
+fn crashed(who: Words, Tally { have, all, need }: Tally) -> Words {
+    words!(
+        "{who} has weight {have} of the {all} of the last primary component and needs {need}",
+        who,
+        have,
+        all,
+        need
+    )
+}
+
+fn stopped(who: Words, Tally { have, all, need }: Tally) -> Words {
+    if all == 0 {
+        return words!(
+            "All the weight has left cleanly, so an operator must bootstrap a new primary component"
+        );
+    }
+    words!(
+        "{who} has weight {have} of the {all} that did not leave cleanly and needs {need}",
+        who,
+        have,
+        all,
+        need
+    )
+}
+
+fn no_data(_: Words, _: Tally) -> Words {
+    words!("No node with data is left in the primary component")
+}
+
+impl Rule for Galera {
+    fn judge(&self, steps: &[Step]) -> Finding {
+        let mut damage = Damage::default();
+        let (mut primary, mut tally): (Places, _) = (self.nodes.left(&damage).places, self.first());
+        let mut clause: Clause = crashed;
+        let mut is_stretched = false;
+        for step in steps {
+            if !tally.is_met() {
+                break;
+            }
+            damage.take(step);
+            let (left, live) = (self.weights.left(&damage), self.nodes.left(&damage).places);
+            // 2 × present + left > last is the same as more than half of last − left.
+            let counted = if step.clean { left.sum(primary) } else { tally.have };
+            primary = damage.components(primary & live).max_by_key(|side| left.sum(*side)).unwrap_or(0);
+            tally = Tally::majority(left.sum(primary), counted);
+            clause = if step.clean { stopped } else { crashed };
+            let relayed = |place| damage.reach_through(damage.reach(place) & primary, primary);
+            is_stretched |= damage.viewpoints(primary).any(|place| relayed(place) != primary);
+        }
+        let data = self.data.left(&damage).places;
+        match (tally.is_met(), each(primary & data).next()) {
+            (false, _) => Finding::stops(tally, clause),
+            (true, None) => Finding::stops(tally, no_data),
+            (true, Some(_)) if is_stretched => {
+                Finding { verdict: Verdict::Undetermined, ..Finding::stops(tally, clause) }
+            }
+            (true, Some(_)) => Finding::goes_on(tally, clause, primary, data),
+        }
+    }
+
+    fn worst_orders(&self) -> Vec<Vec<usize>> {
+        vec![self.weights.heaviest(), self.data.heaviest()]
+    }
+
+    fn sentence(&self) -> Words {
+        let Tally { all, need, .. } = self.first();
+        if all == 0 {
+            return no_voter();
+        }
+        words!(
+            "Galera needs more than half of the weight of the last primary component, at first {need} of \
+             {all}.",
+            need,
+            all
+        )
+    }
+
+    fn notes(&self, cluster: &Cluster) -> Vec<Words> {
+        let mut notes = vec![
+            words!("A component that is not primary refuses reads too, unless `wsrep_dirty_reads` is on."),
+            words!(
+                "Once no component is primary, Galera needs all members of the last one back (after crashes, \
+                 with `pc.recovery`, the default), or an operator who bootstraps one (`pc.bootstrap`); in the \
+                 runs, a majority of them is enough."
+            ),
+        ];
+        if cluster.sites.len() > 2 {
+            notes.push(words!("When a link between two sites is cut, a third site relays their messages."));
+        }
+        notes
+    }
+
+    fn has_memory(&self) -> bool {
+        true
+    }
+}

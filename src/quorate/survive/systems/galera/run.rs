@@ -1,0 +1,18 @@
+//! Simulates Galera with dynamic voting.
+
+use crate::scenario::{Scenario, Words, words};
+use crate::survive::model::finding::Verdict;
+use crate::survive::model::{Cluster, Step};
+use crate::survive::simulation::{Cast, has_cut, stakes, voting};
+
+pub(super) fn of(cluster: &Cluster, cast: &Cast, _: &[Step], _: &[usize]) -> Result<Scenario, Words> {
+    Ok(Scenario { arbiters: cast.arbiters(cluster), ..voting("dynamic-voting", &stakes(cluster))? })
+}
+
+/// A warning if the nodes stay together only because Galera relays around a failed link.
+pub(super) fn caveat(cluster: &Cluster, _: &Scenario, steps: &[Step]) -> Option<Words> {
+    let stays_whole =
+        || cluster.checked_rule().is_ok_and(|rule| rule.judge(steps).verdict == Verdict::Writes);
+    (has_cut(steps) && stays_whole())
+        .then(|| words!("The model relays nothing, so the run may drop a node that Galera keeps."))
+}

@@ -1,0 +1,75 @@
+//! One folder for each system. `raft` and `failover` contain the rules that several systems share.
+
+pub(super) mod cassandra;
+mod cometbft;
+mod consul;
+mod corosync;
+mod etcd;
+mod failover;
+mod galera;
+mod kafka;
+mod kraft;
+mod mongodb;
+mod mysql;
+mod patroni;
+mod raft;
+mod redis;
+mod scylladb;
+mod zookeeper;
+
+use crate::survive::input::Format;
+use crate::survive::model::System;
+use crate::survive::model::profile::Profile;
+use crate::survive::simulation::Model;
+
+/// Everything that is specific to one system.
+pub(super) struct Descriptor {
+    pub profile: Profile,
+    pub formats: &'static [Format],
+    /// Commands and settings that affect the quorum but are not imported, in lower case with spaces for punctuation.
+    pub changes: &'static [&'static str],
+    pub model: Model,
+}
+
+impl System {
+    /// Every system.
+    pub const ALL: &[Self] = &[
+        Self::Etcd,
+        Self::ZooKeeper,
+        Self::MongoDb,
+        Self::Galera,
+        Self::Corosync,
+        Self::Cassandra,
+        Self::CometBft,
+        Self::Consul,
+        Self::KRaft,
+        Self::ScyllaDb,
+        Self::Redis,
+        Self::MySql,
+        Self::Patroni,
+        Self::Kafka,
+    ];
+
+    pub(super) const fn descriptor(self) -> &'static Descriptor {
+        match self {
+            Self::Etcd => &etcd::DESCRIPTOR,
+            Self::ZooKeeper => &zookeeper::DESCRIPTOR,
+            Self::MongoDb => &mongodb::DESCRIPTOR,
+            Self::Galera => &galera::DESCRIPTOR,
+            Self::Corosync => &corosync::DESCRIPTOR,
+            Self::Cassandra => &cassandra::DESCRIPTOR,
+            Self::CometBft => &cometbft::DESCRIPTOR,
+            Self::Consul => &consul::DESCRIPTOR,
+            Self::KRaft => &kraft::DESCRIPTOR,
+            Self::Redis => &redis::DESCRIPTOR,
+            Self::MySql => &mysql::DESCRIPTOR,
+            Self::Patroni => &patroni::DESCRIPTOR,
+            Self::Kafka => &kafka::DESCRIPTOR,
+            Self::ScyllaDb => &scylladb::DESCRIPTOR,
+        }
+    }
+
+    pub(super) const fn profile(self) -> &'static Profile {
+        &self.descriptor().profile
+    }
+}

@@ -1,0 +1,43 @@
+//! The descriptor of MongoDB.
+
+crate::model::translations!(crate::survive::systems::mongodb);
+
+mod import;
+mod rule;
+mod run;
+mod shell;
+
+use super::Descriptor;
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::{Format, Sign};
+use crate::survive::model::options::option;
+use crate::survive::model::profile::{Design, Profile};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::simulation::Model;
+
+pub(super) const DESCRIPTOR: Descriptor = Descriptor {
+    profile: Profile {
+        attributes: &[Attribute::Arbiter, Attribute::Learner, Attribute::Priority],
+        options: &[option("w", OptionKind::Choice(&["majority", "1"]))],
+        nodes_max: 50,
+        voters_max: Some(rule::VOTERS_MAX),
+        // Since 5.0, a member with data is `newlyAdded`, and has no vote, until it has become a secondary.
+        counts: |node| node.started || node.arbiter,
+        ..Profile::new("mongodb", "MongoDB", Design::Election, new_rule, recovery)
+    },
+    formats: &[Format::new(3, Sign::Object { key: "arbiterOnly", test: import::is_object }, import::read)],
+    changes: &["defaultwriteconcern", "replsetreconfig"],
+    model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
+};
+
+fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(rule::MongoDb::new(cluster)?))
+}
+
+fn recovery() -> Words {
+    words!(
+        "If the others are gone for good, `rs.reconfig` with `force: true` makes the survivors a \
+                 replica set: the writes that they missed are lost, even those with w: majority."
+    )
+}

@@ -1,0 +1,207 @@
+//! MongoDB: a majority of the voters elects, and a majority write needs as many voters with data, or all of them if
+//! there are fewer (`ReplSetConfig::_calculateMajorities`).
+//!
+//! A candidate must itself reach its voters. A primary's writes travel further, as secondaries replicate from each other
+//! by default, but not through an arbiter. Their progress comes back the same way, and keeps the primary in office.
+
+use crate::scenario::{Place, Refusal, Words, words};
+use crate::survive::model::check::{refusal, wrong_nodes};
+use crate::survive::model::damage::{Damage, Weights, each};
+use crate::survive::model::durability::Remedy;
+use crate::survive::model::finding::{Finding, Tally, Verdict, votes};
+use crate::survive::model::rule::{Rule, led, no_voter};
+use crate::survive::model::{Cluster, Member, Step};
+
+/// The most voters that MongoDB allows.
+pub(in crate::survive) const VOTERS_MAX: usize = 7;
+
+pub(super) struct MongoDb {
+    votes: Weights,
+    /// The voters with data.
+    writable: Weights,
+    electable: Weights,
+    data: Weights,
+    /// The members that may become primary, each with its place and its priority.
+    candidates: Vec<(usize, usize, f64)>,
+    /// Whether writes wait for a majority, and not for the primary alone.
+    waits: bool,
+    /// Whether the write concern is only assumed to be a majority, which need not be the default of the set.
+    assumes_majority: bool,
+}
+
+impl MongoDb {
+    pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
+        if let Some(index) = cluster.nodes.iter().position(|node| node.arbiter && node.weight() == 0) {
+            return Err(refusal(&format!("nodes[{index}].votes"), 0, words!("1 for an arbiter")));
+        }
+        let waits = match cluster.options.get("w") {
+            Some(w) if w.as_u64() == Some(1) => false,
+            Some(w) => Place::named("options.w", w).choice(&["majority", "1"])? == 0,
+            None => true,
+        };
+        let is_voter = |node: &Member| node.weight() > 0 && cluster.system.counts(node);
+        let set = Self {
+            votes: Weights::count(cluster, is_voter),
+            writable: Weights::count(cluster, |node| is_voter(node) && !node.arbiter),
+            electable: Weights::count(cluster, Member::can_lead),
+            data: Weights::count(cluster, |node| !node.arbiter),
+            candidates: (cluster.nodes.iter().enumerate())
+                .filter(|(_, node)| node.started && node.can_lead())
+                .map(|(index, node)| (index, node.place(), node.priority))
+                .collect(),
+            waits,
+            assumes_majority: !cluster.options.contains_key("w"),
+        };
+        let voters = cluster.nodes.iter().filter(|node| node.weight() > 0).count();
+        if voters > VOTERS_MAX {
+            let expected =
+                words!("a list with at most {VOTERS_MAX} voters, which is MongoDB's limit", VOTERS_MAX);
+            return Err(wrong_nodes(expected, voters));
+        }
+        if set.electable.total == 0 {
+            return Err(wrong_nodes(words!("a list with at least 1 member that can be primary"), 0));
+        }
+        Ok(set)
+    }
+
+    const fn majority(&self) -> u128 {
+        self.votes.total / 2 + 1
+    }
+
+    fn write_majority(&self) -> u128 {
+        self.majority().min(self.writable.total)
+    }
+}
+
+fn with_data(who: Words, Tally { have, all, need }: Tally) -> Words {
+    words!(
+        "{who} has {have} of {all} voters with data and needs {need} for a majority write",
+        who,
+        have,
+        all,
+        need
+    )
+}
+
+fn no_candidate(_: Words, _: Tally) -> Words {
+    words!("No member that is left can be primary")
+}
+
+impl Rule for MongoDb {
+    fn judge(&self, steps: &[Step]) -> Finding {
+        let damage = Damage::of(steps);
+        let (left, writable) = (self.votes.left(&damage), self.writable.left(&damage));
+        let (candidates, data) = (self.electable.left(&damage).places, self.data.left(&damage).places);
+        let elected = |reach| Tally::majority(left.sum(reach), self.votes.total);
+        if candidates == 0 {
+            return Finding::stops(elected(left.places), no_candidate);
+        }
+        let finding = led(&damage, candidates, data, votes, elected);
+        let confirmed = |place| Tally {
+            have: writable.sum(damage.component(place, data)),
+            all: self.writable.total,
+            need: self.write_majority(),
+        };
+        if finding.verdict == Verdict::Stops {
+            let stays = |place: &usize| {
+                // An arbiter has no progress for others to pass on.
+                let relayed = writable.sum(damage.component(*place, data) & !damage.reach(*place));
+                Tally::majority(left.sum(damage.reach(*place)) + relayed, self.votes.total).is_met()
+                    && (!self.waits || confirmed(*place).is_met())
+            };
+            return each(candidates).find(stays).map_or(finding, |place| Finding {
+                verdict: Verdict::NoSuccessor,
+                tally: elected(damage.reach(place)),
+                from: Some(place),
+                ..finding
+            });
+        } else if !self.waits {
+            return finding;
+        }
+        let primaries = each(candidates).filter(|place| elected(damage.reach(*place)).is_met());
+        let stuck = primaries.clone().filter(|place| !confirmed(*place).is_met());
+        let Some(place) = stuck.max_by_key(|place| confirmed(*place).have) else { return finding };
+        let able =
+            primaries.filter(|place| confirmed(*place).is_met()).fold(0, |able, place| able | 1 << place);
+        Finding {
+            verdict: if able == 0 { Verdict::ElectsOnly } else { Verdict::WritesDepend },
+            tally: confirmed(place),
+            clause: with_data,
+            serving: able,
+            from: (able != 0).then_some(place),
+        }
+    }
+
+    fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
+        // A primary that stops cleanly first lets a secondary catch up.
+        let (_, earlier) = steps.split_last().filter(|(last, _)| !self.waits && !last.clean)?;
+        let (before, after) = (Damage::of(earlier), Damage::of(steps));
+        let leads = |damage: &Damage, node, place| {
+            !damage.has(node, place) && self.votes.left(damage).sum(damage.reach(place)) >= self.majority()
+        };
+        let able = self.candidates.iter().filter(|(node, place, _)| leads(&before, *node, *place));
+        // In a set that has settled, the primary has the highest priority.
+        let highest = able.clone().map(|(.., priority)| *priority).fold(0.0, f64::max);
+        let mut primaries = able.filter(|(.., priority)| *priority == highest);
+        let (deposed, ..) = primaries.find(|(node, place, _)| !leads(&after, *node, *place))?;
+        self.judge(steps).verdict.writes().then(|| vec![*deposed])
+    }
+
+    fn remedy(&self) -> Option<Remedy> {
+        Some(Remedy::waiting(vec![("w", "majority".into())]))
+    }
+
+    fn worst_orders(&self) -> Vec<Vec<usize>> {
+        vec![self.writable.heaviest(), self.votes.heaviest(), self.electable.heaviest()]
+    }
+
+    fn data_kept(&self) -> Words {
+        if self.assumes_majority { words!("loses no majority write") } else { words!("loses no write") }
+    }
+
+    fn data_caveat(&self) -> Option<Words> {
+        self.assumes_majority.then(|| {
+            words!(
+                "No row loses a write with w: majority, unless a survivor is forced or no disk returns. Any \
+             failover can roll back a write with w: 1."
+            )
+        })
+    }
+
+    fn sentence(&self) -> Words {
+        if self.votes.total == 0 {
+            return no_voter();
+        }
+        let (need, all) = (self.majority(), self.votes.total);
+        if !self.waits {
+            return words!(
+                "MongoDB elects with {need} of {all} votes, and a write with w: 1 needs only the primary.",
+                need,
+                all
+            );
+        }
+        words!(
+            "MongoDB elects with {need} of {all} votes, and a majority write needs {writes} of {data} \
+             voters with data.",
+            need,
+            all,
+            writes = self.write_majority(),
+            data = self.writable.total
+        )
+    }
+
+    fn notes(&self, _: &Cluster) -> Vec<Words> {
+        // `ReplSetConfig::isImplicitDefaultWriteConcernMajority`
+        let is_majority = self.writable.total == self.votes.total || self.writable.total > self.majority();
+        vec![
+            match is_majority {
+                true => words!("The default write concern of this set is w: majority."),
+                false => words!("The default write concern of this set is w: 1, because of its arbiters."),
+            },
+            words!(
+                "Writes with w: 1 go on whenever there is a primary, but may be rolled back when another \
+                 takes over."
+            ),
+        ]
+    }
+}

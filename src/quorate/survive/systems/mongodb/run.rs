@@ -1,0 +1,31 @@
+//! Simulates MongoDB with Raft.
+
+use crate::scenario::{Scenario, Words, words};
+use crate::survive::model::{Answer, Cluster, Step};
+use crate::survive::simulation::{Cast, has_cut, priorities, stakes, voting};
+
+pub(super) fn of(
+    cluster: &Cluster,
+    cast: &Cast,
+    steps: &[Step],
+    holders: &[usize],
+) -> Result<Scenario, Words> {
+    let arbiters = cast.arbiters(cluster);
+    let mut run = Scenario { arbiters, priorities: priorities(cluster), ..voting("raft", &stakes(cluster))? };
+    // Without arbiters, a leader of the model stays as long as it can commit, and a primary only with a majority.
+    let keeps_majority = !has_cut(steps) && cluster.after(steps).writes == Answer::Yes;
+    if writes_alone(cluster) && (keeps_majority || !arbiters.is_empty() || !holders.is_empty()) {
+        run.thresholds[1] = 1;
+    }
+    Ok(run)
+}
+
+/// Whether MongoDB's writes need only the primary.
+fn writes_alone(cluster: &Cluster) -> bool {
+    cluster.options.get("w").is_some_and(|w| *w == 1 || w == "1")
+}
+
+pub(super) fn caveat(cluster: &Cluster, run: &Scenario, _: &[Step]) -> Option<Words> {
+    (writes_alone(cluster) && run.thresholds[1] > 1)
+        .then(|| words!("In the run, writes wait for a majority, so that a primary without one steps down."))
+}

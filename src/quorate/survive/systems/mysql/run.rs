@@ -1,0 +1,38 @@
+//! Simulates MySQL with timeouts that fit between two steps.
+
+use super::rule::MySql;
+use crate::model::SettingValue::{Number, Switch};
+use crate::model::{FOLLOW, PROMOTE, Span, Time};
+use crate::scenario::{Scenario, Words};
+use crate::sim::Intervention;
+use crate::survive::model::{Cluster, Step};
+use crate::survive::simulation::{Cast, SETTLE, reason};
+use crate::survive::systems::failover::run::ms;
+use crate::survive::systems::failover::{Failover, run};
+
+/// The time after a loss at which MySQL's operator promotes, and that at which the other replicas are told.
+const OPERATOR: [(&str, Span); 2] = [(PROMOTE, Span::ms(500)), (FOLLOW, Span::ms(550))];
+
+pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
+    let primaries = Failover::new(cluster, MySql::new).map_err(reason)?.primaries(steps);
+    let mut run = run::of(cluster, cast, steps, &primaries)?;
+    let mysql = MySql::new(cluster).map_err(reason)?;
+    let beyond_the_end = (steps.len() as u64 + 2) * SETTLE.0 / 1_000;
+    let settings = [
+        ("rpl_semi_sync_source_enabled", Switch(mysql.count > 0)),
+        ("rpl_semi_sync_source_wait_for_replica_count", Number(mysql.count.max(1))),
+        ("rpl_semi_sync_source_timeout", ms(mysql.timeout_ms.map_or(beyond_the_end, |_| 300))),
+    ];
+    settings.into_iter().for_each(|(id, value)| run.settings.set(id, value));
+    for (index, pair) in primaries.windows(2).enumerate() {
+        let lost = cluster.lost(&steps[..=index]);
+        let is_told = |node: &usize| pair[0] != pair[1] && *node != pair[0] && cluster.nodes[*node].started;
+        for node in (0..cluster.nodes.len()).filter(|node| is_told(node) && !lost.contains(node)) {
+            let (command, after) = OPERATOR[usize::from(node != pair[1])];
+            let at = Time(((index as u64 + 1) * SETTLE.0 + after.0) * cluster.pace());
+            let order = |timer| Intervention::Timeout { node: cast.ids[node], timer, at };
+            run.interventions.extend(run.spec().timer(command).map(order));
+        }
+    }
+    Ok(run)
+}

@@ -1,0 +1,158 @@
+//! etcd, Consul and KRaft: more than half of the voters.
+//!
+//! While Consul has a leader, its autopilot removes the servers that gossip finds dead from the voters, down to
+//! `min_quorum` (`Autopilot.pruneDeadServers`). Its limit of a minority at a time never binds, as a majority is left.
+//!
+//! Over a cut link, a leader that reaches a majority stays, and one that does not steps down for a node that does.
+//! That takes PreVote and CheckQuorum (Ongaro's thesis, §9.6 and §6.2), which etcd has by default since 3.5.
+//! If the leader is lost too, the logs that are ahead may all be on nodes that reach no majority. They cannot win, and
+//! vote for no other.
+
+crate::model::translations!(crate::survive::systems::raft);
+
+use crate::scenario::{Words, words};
+use crate::survive::model::damage::{Damage, Places, Weights, each};
+use crate::survive::model::finding::{Finding, Tally, Verdict, votes};
+use crate::survive::model::rule::{Rule, led, loses_if_forced, no_voter};
+use crate::survive::model::{Cluster, Loss, Step, System};
+use crate::survive::simulation::{Model, stakes, voting};
+
+/// What differs between the systems that use Raft.
+pub(super) struct Dialect {
+    /// Whether a learner accepts client requests.
+    pub learners_serve: bool,
+    /// The version since which pre-vote is the default.
+    pub pre_vote_since: Option<&'static str>,
+    pub notes: fn(&Cluster) -> Vec<Words>,
+    /// The note about a voter that has not started.
+    pub unstarted: fn() -> Words,
+    /// As [`Rule::data_at_risk`].
+    pub data_at_risk: fn() -> Words,
+    /// As [`Rule::data_caveat`].
+    pub data_caveat: fn() -> Option<Words>,
+}
+
+impl Dialect {
+    pub const fn new(notes: fn(&Cluster) -> Vec<Words>) -> Self {
+        Self {
+            learners_serve: true,
+            pre_vote_since: None,
+            notes,
+            unstarted: || {
+                words!(
+                    "A voter counts from the moment it is added, started or not; a learner does not count."
+                )
+            },
+            data_at_risk: loses_if_forced,
+            data_caveat: || None,
+        }
+    }
+}
+
+pub(super) const MODEL: Model = Model::new(|cluster, _, _, _| voting("raft", &stakes(cluster)));
+
+pub(super) struct Raft {
+    dialect: Dialect,
+    system: System,
+    votes: Weights,
+    /// The nodes that take requests.
+    servers: Weights,
+    /// The fewest voters that an autopilot leaves, if there is one.
+    min_quorum: Option<u128>,
+}
+
+impl Raft {
+    pub fn new(cluster: &Cluster, dialect: Dialect, min_quorum: Option<u128>) -> Self {
+        let system = cluster.system;
+        Self {
+            system,
+            votes: Weights::new(cluster, |node| if system.counts(node) { node.weight() } else { 0 }),
+            servers: Weights::count(cluster, |node| !node.learner || dialect.learners_serve),
+            min_quorum,
+            dialect,
+        }
+    }
+
+    /// The number of voters after these steps, and the places at which any of them may be up.
+    fn voters(&self, steps: &[Step]) -> (u128, Places) {
+        let (mut count, mut places, mut damage) = (self.votes.total, Places::MAX, Damage::default());
+        let Some(least) = self.min_quorum else { return (count, places) };
+        for step in steps {
+            damage.take(step);
+            let left = self.votes.left(&damage);
+            let leads =
+                |place: &usize| Tally::majority(left.sum(damage.reach(*place) & places), count).is_met();
+            let Some(leader) = each(left.places & places).find(leads) else { break };
+            places &= damage.component(leader, self.servers.left(&damage).places);
+            count = left.sum(places).max(least.min(count));
+        }
+        (count, places)
+    }
+}
+
+impl Rule for Raft {
+    fn judge(&self, steps: &[Step]) -> Finding {
+        let damage = Damage::of(steps);
+        let (count, places) = self.voters(&steps[..steps.len().saturating_sub(1)]);
+        let (left, live) = (self.votes.left(&damage), self.servers.left(&damage).places);
+        let tally = |reach| Tally::majority(left.sum(reach & places), count);
+        let finding = led(&damage, left.places & places, live, votes, tally);
+        let cuts = |step: &Step| step.losses.iter().any(|loss| matches!(loss, Loss::Link(..)));
+        let Some(cut) = steps.iter().position(cuts).filter(|_| finding.verdict != Verdict::Stops) else {
+            return finding;
+        };
+        let able = each(left.places & places).filter(|place| tally(damage.reach(*place)).is_met());
+        let able = able.fold(0, |able, place| able | 1 << place);
+        let may_lose_leader = || self.votes.left(&Damage::of(&steps[..cut])).all() > left.all();
+        match each(left.places & places & !able).next().filter(|_| !tally(able).is_met() && may_lose_leader())
+        {
+            Some(place) => Finding::election_depends(tally(damage.reach(place)), votes, able, place),
+            None => finding,
+        }
+    }
+
+    fn worst_orders(&self) -> Vec<Vec<usize>> {
+        vec![self.votes.heaviest()]
+    }
+
+    fn data_at_risk(&self) -> Words {
+        (self.dialect.data_at_risk)()
+    }
+
+    fn data_caveat(&self) -> Option<Words> {
+        (self.dialect.data_caveat)()
+    }
+
+    fn sentence(&self) -> Words {
+        if self.votes.total == 0 {
+            return no_voter();
+        }
+        let Tally { all, need, .. } = Tally::majority(0, self.votes.total);
+        words!("{system} needs {need} of {all} votes.", system = self.system.name(), need, all)
+    }
+
+    fn notes(&self, cluster: &Cluster) -> Vec<Words> {
+        let mut notes = (self.dialect.notes)(cluster);
+        if cluster.nodes.iter().any(|node| !node.started && !node.learner && self.system.counts(node)) {
+            notes.push((self.dialect.unstarted)());
+        }
+        if cluster.sites.len() > 2 {
+            notes.push(match self.dialect.pre_vote_since {
+                Some(version) => words!(
+                    "The answers for links assume pre-vote, the default since {version}; without it, a node \
+                     that is cut off from the leader can force elections.",
+                    version
+                ),
+                None => words!(
+                    "The answers for links assume pre-vote, which older versions lack; without it, a node \
+                     that is cut off from the leader can force elections."
+                ),
+            });
+        }
+        notes
+    }
+
+    fn has_memory(&self) -> bool {
+        self.min_quorum.is_some()
+    }
+}

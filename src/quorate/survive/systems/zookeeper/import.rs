@@ -1,0 +1,384 @@
+//! ZooKeeper's `zoo.cfg`, its dynamic configuration file and the output of `config`: all are Java properties.
+//!
+//! Groups and weights are read as by `QuorumHierarchical.parse`.
+
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::lists::Lists;
+use crate::survive::input::names;
+use crate::survive::input::source::{Line, left_out, lines, quoted};
+use crate::survive::model::{Cluster, Member, System};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A property, with its escapes resolved and its continuation lines joined.
+struct Property<'a> {
+    line: Line<'a>,
+    key: String,
+    value: String,
+}
+
+/// The starts of the keys that describe the ensemble. A number follows each.
+const NUMBERED: [&str; 3] = ["server.", "group.", "weight."];
+
+impl Property<'_> {
+    fn is_numbered(&self) -> bool {
+        NUMBERED.iter().any(|prefix| self.key.starts_with(prefix))
+    }
+
+    /// Whether this looks as if it described the ensemble, and is not read, or not to its end.
+    fn is_stray(&self) -> bool {
+        let is_port = |word: &str| word.parse::<u16>().is_ok();
+        let has_ports = |text: &str| {
+            let parts: Vec<&str> = text.split([':', ';', ',', ' ']).collect();
+            text.contains(":2888")
+                || parts.windows(2).any(|pair| pair.iter().all(|part| part.len() > 3 && is_port(part)))
+        };
+        if self.is_numbered() {
+            return self
+                .value
+                .split_once(';')
+                .is_some_and(|(_, client)| uncommented(client).split_whitespace().count() > 1);
+        }
+        let key = self.key.to_ascii_lowercase();
+        let is_misspelt = NUMBERED.iter().any(|prefix| key.starts_with(prefix.trim_end_matches('.')))
+            && key.ends_with(|c: char| c.is_ascii_digit());
+        // As behind the name of a file that `grep` prints, or in a command line.
+        let is_hidden = ["oraclePath", "dynamicConfigFile", "peerType=observer", "readonlymode.enabled=true"]
+            .iter()
+            .any(|setting| self.line.text.find(setting).is_some_and(|at| at > 0));
+        is_misspelt || is_hidden || self.line.text.contains("reconfig -") || has_ports(&self.value)
+    }
+}
+
+/// Properties such as `server.1`, by their numbers.
+type Numbered<'a> = BTreeMap<u64, &'a Property<'a>>;
+
+/// Whether a text has a setting that only ZooKeeper has.
+pub(super) fn is_config(text: &str) -> bool {
+    lines(text).any(|line| {
+        let key = split(line.text).0;
+        key.strip_prefix("server.").is_some_and(|id| id.parse::<u64>().is_ok())
+            || !is_comment(line.text)
+                && !line.text.starts_with(['{', '['])
+                && pieces(line.text).iter().skip(1).any(|piece| piece.starts_with("server."))
+            || matches!(key, "tickTime" | "clientPort" | "dynamicConfigFile")
+    })
+}
+
+/// Reads the ensemble.
+pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+    let properties = last_file(properties(text), notes);
+    notes.extend(left_out(
+        properties.iter().filter(|property| property.is_stray()).map(|property| property.line),
+    ));
+    let servers = numbered(&properties, "server.", notes)?;
+    let mut nodes = BTreeMap::new();
+    for (&id, property) in &servers {
+        nodes.insert(id, server(property)?);
+    }
+    for Property { line, key, value } in &properties {
+        match key.as_str() {
+            "oraclePath" if !value.is_empty() => return Err(line.refuse_setting()),
+            "dynamicConfigFile" if nodes.is_empty() => {
+                return Err(line.refuse(words!("the `server.N` lines of the file that it names")));
+            }
+            "dynamicConfigFile" => notes.push(words!(
+                "Line {line}: ZooKeeper takes its servers from the dynamic file, which may differ from those listed here.",
+                line = line.number
+            )),
+            "peerType" if value == "observer" && !nodes.values().any(|node| node.learner) => notes.push(words!(
+                "Line {line}: `peerType` is left out, as no `server.N` line ends in `:observer`.",
+                line = line.number
+            )),
+            "readonlymode.enabled" if value == "true" => notes.push(line.not_modelled()),
+            _ => {}
+        }
+    }
+    if nodes.is_empty() {
+        notes.push(words!("The file has no `server.N` lines, so it describes a standalone server."));
+        nodes.insert(1, Member::new(""));
+    }
+    let (groups, weights) =
+        (numbered(&properties, "group.", notes)?, numbered(&properties, "weight.", notes)?);
+    weigh(&mut nodes, &groups, &weights)?;
+    if !(groups.is_empty() && weights.is_empty())
+        && let Some((_, alone)) = servers
+            .iter()
+            .find(|(id, _)| nodes.get(id).is_some_and(|node| !node.learner && node.group.is_none()))
+    {
+        return Err(alone.line.refuse(words!("a server in a `group.N`, as the file has groups or weights")));
+    }
+    let (ids, mut nodes): (Vec<u64>, Vec<Member>) = nodes.into_iter().unzip();
+    // Some installers make a server's id from its address.
+    let are_small = ids.iter().all(|&id| id <= 255);
+    names::assign(&mut nodes, |index| {
+        format!("server.{}", if are_small { ids[index] } else { index as u64 + 1 })
+    });
+    Ok(Cluster::new(System::ZooKeeper, nodes))
+}
+
+/// The properties without the ensembles of all files but the last. A file ends at a prompt, or where one of the keys
+/// that each file has is repeated.
+fn last_file<'a>(mut properties: Vec<Property<'a>>, notes: &mut Vec<Words>) -> Vec<Property<'a>> {
+    let (mut lists, mut seen) = (Lists::new(), BTreeSet::new());
+    let (mut start, mut chosen) = (0, 0);
+    for property in &properties {
+        let is_usual = matches!(property.key.as_str(), "tickTime" | "dataDir" | "version" | "ZOO_SERVERS");
+        if property.line.is_prompt() || is_usual && seen.contains(&property.key) {
+            (lists.is_open, start) = (false, property.line.number);
+            seen.clear();
+        }
+        seen.insert(&property.key);
+        if property.key.starts_with("server.") {
+            let server = server(property).ok().map(|node| (node.name, node.learner));
+            chosen = start;
+            lists.push(property.line, (&property.key, server));
+        }
+    }
+    lists.last(Clone::clone, notes);
+    // Groups may have been shown by a command of their own, before the only list.
+    let is_replaced = properties.iter().any(|old| old.key.starts_with("server.") && old.line.number < chosen);
+    properties.retain(|property| !(is_replaced && property.is_numbered() && property.line.number < chosen));
+    properties
+}
+
+/// Reads `host:port:port[|host:port:port…][:role][;[host:]port]`.
+fn server(property: &Property<'_>) -> Result<Member, Refusal> {
+    let refuse =
+        || property.line.refuse(words!("a server such as `server.1=host:2888:3888` or `…:3888:observer`"));
+    let mut node = Member::new("");
+    for address in property.value.split(';').next().unwrap_or_default().split('|').map(str::trim) {
+        let parts = if address.starts_with('[') { address.split_once("]:") } else { address.split_once(':') };
+        let (host, rest) = parts.filter(|(host, _)| !host.is_empty()).ok_or_else(refuse)?;
+        let rest = rest.to_ascii_lowercase();
+        let mut ports: Vec<&str> = rest.split(':').map(str::trim).collect();
+        node.learner |= ports.pop_if(|role| matches!(*role, "observer" | "participant")) == Some("observer");
+        if !matches!(ports.len(), 1 | 2) || ports.iter().any(|port| port.parse::<u16>().is_err()) {
+            return Err(refuse());
+        }
+        if node.name.is_empty() {
+            node.name = host.into();
+        }
+    }
+    Ok(node)
+}
+
+/// Gives the servers their weights and groups.
+fn weigh(
+    nodes: &mut BTreeMap<u64, Member>,
+    groups: &Numbered<'_>,
+    weights: &Numbered<'_>,
+) -> Result<(), Refusal> {
+    let unknown = |line: Line<'_>| line.refuse(words!("a setting for servers that have a `server.N` line"));
+    for (id, Property { line, value, .. }) in weights {
+        let weight = line.whole_number(value)?;
+        let node = nodes.get_mut(id).ok_or_else(|| unknown(*line))?;
+        if !node.learner {
+            node.votes = weight.into();
+        }
+    }
+    for (&group, Property { line, value, .. }) in groups {
+        for id in value.split(':') {
+            let id = line.whole_number(id)?;
+            let node = nodes.get_mut(&id).ok_or_else(|| unknown(*line))?;
+            if node.learner {
+                // An observer's weight counts towards its group's, though it never votes.
+                if weights.get(&id).is_none_or(|weight| weight.value.parse() != Ok(0)) {
+                    return Err(line.refuse(words!("a group whose observers have the weight 0")));
+                }
+            } else if node.group.replace(group).is_some() {
+                return Err(line.refuse(words!("a group of servers that are in no other group")));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The properties whose keys are `prefix` and a number. Of two with one key, the later counts, as in Java.
+fn numbered<'a>(
+    properties: &'a [Property<'a>],
+    prefix: &str,
+    notes: &mut Vec<Words>,
+) -> Result<Numbered<'a>, Refusal> {
+    let mut found = Numbered::new();
+    for property in properties {
+        if let Some(number) = property.key.strip_prefix(prefix)
+            && let Some(earlier) = found.insert(property.line.whole_number(number)?, property)
+            && earlier.value != property.value
+        {
+            notes.push(words!(
+                "Line {line}: {key} is set again, and replaces line {earlier}.",
+                line = property.line.number,
+                key = quoted(&property.key),
+                earlier = earlier.line.number
+            ));
+        }
+    }
+    Ok(found)
+}
+
+fn properties(text: &str) -> Vec<Property<'_>> {
+    let is_continued = |text: &str| (text.len() - text.trim_end_matches('\\').len()) % 2 == 1;
+    let (mut lines, mut properties) = (lines(text).peekable(), Vec::new());
+    while let Some(line) = lines.next() {
+        if is_comment(line.text) {
+            continue;
+        }
+        let (mut joined, mut last) = (line.text.to_owned(), line);
+        while is_continued(last.text) {
+            joined.pop();
+            let Some(next) = lines.next_if(|next| next.number == last.number + 1) else { break };
+            joined.push_str(next.text);
+            last = next;
+        }
+        // A command that names servers may have failed, or changed only some.
+        for piece in if joined.contains("reconfig -") { vec![joined.as_str()] } else { pieces(&joined) } {
+            let (key, value) = split(piece);
+            properties.push(Property { line, key: unescaped(key), value: unescaped(value) });
+        }
+    }
+    properties
+}
+
+fn is_comment(line: &str) -> bool {
+    line.starts_with(['#', '!'])
+}
+
+fn uncommented(text: &str) -> &str {
+    text.split(" #").next().unwrap_or(text)
+}
+
+/// Splits a line before each `server.N=`. Containers take all servers in one variable, such as `ZOO_SERVERS`.
+fn pieces(line: &str) -> Vec<&str> {
+    const BETWEEN: [char; 7] = [' ', '\t', ',', ';', '"', '\'', ']'];
+    let is_key = |at: &usize| {
+        let rest = NUMBERED.iter().find_map(|prefix| line[*at..].strip_prefix(prefix));
+        let is_set = |rest: &str| {
+            rest.trim_start_matches(|c: char| c.is_ascii_digit())
+                .strip_prefix('=')
+                .is_some_and(|value| value.len() + 1 < rest.len())
+        };
+        rest.is_some_and(is_set) && line[..*at].ends_with(|c| BETWEEN.contains(&c) || matches!(c, '=' | ':'))
+    };
+    let starts = uncommented(line).char_indices().map(|(at, _)| at).filter(is_key);
+    let cuts: Vec<usize> = [0].into_iter().chain(starts).chain([line.len()]).collect();
+    match cuts.len() {
+        2 => vec![line],
+        _ => cuts
+            .windows(2)
+            .map(|cut| uncommented(&line[cut[0]..cut[1]]).trim_end_matches(BETWEEN).trim_start_matches("- "))
+            .collect(),
+    }
+}
+
+/// Splits a line at `=`, `:` or white space.
+fn split(text: &str) -> (&str, &str) {
+    let (key, rest) = text.split_at(text.find(['=', ':', ' ', '\t']).unwrap_or(text.len()));
+    let rest = rest.trim_start();
+    (key, rest.strip_prefix(['=', ':']).unwrap_or(rest).trim())
+}
+
+/// Resolves escapes. Java writes `\:` for every colon when it stores properties.
+fn unescaped(text: &str) -> String {
+    let (mut out, mut chars) = (String::new(), text.chars());
+    while let Some(c) = chars.next() {
+        out.extend(match (c == '\\').then(|| chars.next()) {
+            None => Some(c),
+            Some(Some('u')) => {
+                let digits: String = chars.by_ref().take(4).collect();
+                Some(u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32).unwrap_or('?'))
+            }
+            Some(Some('t' | 'n' | 'r' | 'f')) => Some(' '),
+            Some(escaped) => escaped,
+        });
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::survive::import::tests::{ZOO, notes, refusal, summary};
+
+    #[test]
+    fn groups_weights_and_observers() {
+        assert_eq!(
+            summary(ZOO),
+            "zk-a 2 group=1, zk-b 1 group=1, server.3 1 group=2, zk-d 1 group=3, server.5 learner"
+        );
+        assert_eq!(notes(ZOO), "");
+    }
+
+    #[test]
+    fn the_output_of_config() {
+        let text = "[zk: localhost:2181(CONNECTED) 0] config\nserver.10=b:2888:3888:participant;0.0.0.0:2181\n\
+                    server.2=0.0.0.0:2888:3888:participant;0.0.0.0:2181\nversion=100000000\n";
+        assert_eq!(summary(text), "server.2 1, b 1");
+    }
+
+    #[test]
+    fn the_syntax_of_java_properties() {
+        let text =
+            "! old\nserver.1 : a\\:2888\\:3888\nserver.2 \\u0062:2888:\\\n   3888:OBSERVER\n#server.3=c:1:2";
+        assert_eq!(summary(text), "a 1, b learner");
+    }
+
+    #[test]
+    fn all_servers_on_one_line() {
+        let servers = "server.1=a:1:2;3 server.2=b:1:2:observer;3";
+        for text in [
+            servers.into(),
+            servers.replace(";3", ""),
+            servers.replace(' ', ","),
+            format!("  ZOO_SERVERS: {servers} # both"),
+            format!("- ZOO_SERVERS={servers}\n- ZOO_SERVERS={servers}"),
+            format!("export ZOO_SERVERS=\"{servers}\""),
+        ] {
+            assert_eq!((summary(&text), notes(&text)), ("a 1, b learner".into(), String::new()), "{text}");
+        }
+    }
+
+    #[test]
+    fn what_looks_like_a_server_and_is_not_read_is_noted() {
+        for stray in [
+            "Server.2=b:1:2",
+            "server2=b:1:2",
+            "2=b:2888:3888",
+            "server.2=b:1:2;3 c:1:2",
+            "reconfig -remove 1",
+        ] {
+            assert!(notes(&format!("server.1=a:1:2\n{stray}")).starts_with("Line 2: `"), "{stray}");
+        }
+    }
+
+    #[test]
+    fn two_files_are_not_added_up() {
+        for start in ["tickTime=1", "$ cat zoo.cfg", "bash-5.1$ cat a", "/ # cat a", "PS C:\\zk> type a"] {
+            let text = format!("{start}\nserver.1=a:1:2\nserver.2=b:1:2\n{start}\nserver.3=c:1:2");
+            assert_eq!(summary(&text), "c 1");
+            assert!(notes(&text).starts_with("Line 5: another list"));
+        }
+    }
+
+    #[test]
+    fn what_is_assumed_is_noted() {
+        assert!(notes("tickTime=2000").contains("standalone"));
+        assert!(notes("server.1=a:1:2\nserver.1=b:1:2").starts_with("Line 2: `server.1` is set again"));
+    }
+
+    #[test]
+    fn mistakes_and_unmodelled_settings_are_refused_with_their_line() {
+        for (rest, line) in [
+            ("oraclePath=/x", 2),
+            ("server.2=b", 2),
+            ("server.2=b:1:2:obsever", 2),
+            ("server.x=b:1:2", 2),
+            ("weight.1=2", 1),
+            ("group.1=1:2", 2),
+            ("group.1=1\ngroup.2=1", 3),
+            ("group.1=1\nweight.1=-1", 3),
+            ("server.2=b:1:2:observer\ngroup.1=1:2", 3),
+        ] {
+            assert_eq!(refusal(&format!("server.1=a:1:2\n{rest}")).path, format!("line {line}"), "{rest}");
+        }
+        assert_eq!(refusal("tickTime=1\ndynamicConfigFile=/zoo.cfg.dynamic").path, "line 2");
+    }
+}

@@ -1,0 +1,45 @@
+//! Simulates ZooKeeper with Zab.
+
+use crate::model::{Expr, NodeId, NodeSet, Rule};
+use crate::quorum::Stake;
+use crate::scenario::{Quorums, Scenario, Words, each_vote};
+use crate::survive::model::{Cluster, Member, Step};
+use crate::survive::simulation::{Cast, majority, plain, ruled};
+
+use std::collections::BTreeSet;
+
+/// Gives the leader the greatest ID, which Zab elects when the logs are equal.
+pub(super) fn ids(cluster: &Cluster, leader: Option<usize>) -> Vec<NodeId> {
+    let mut ids: Vec<NodeId> = NodeId::all(cluster.nodes.len()).collect();
+    if let Some(leader) = leader.filter(|leader| *leader < ids.len()) {
+        ids[leader..].rotate_right(1);
+    }
+    ids
+}
+
+/// Zab, with a majority in a majority of the groups.
+pub(super) fn of(cluster: &Cluster, cast: &Cast, _: &[Step], _: &[usize]) -> Result<Scenario, Words> {
+    let of_group = |group| {
+        let stake = |node: &Member| Stake::new(if node.group == group { node.weight() } else { 0 });
+        cast.ordered(cluster.nodes.iter().map(stake).collect())
+    };
+    let groups: BTreeSet<_> =
+        cluster.nodes.iter().filter(|node| node.weight() > 0).map(|node| node.group).collect();
+    let rules = groups.into_iter().map(|group| majority(&of_group(group))).collect::<Result<Vec<_>, _>>()?;
+    if let [only] = rules.as_slice() {
+        return ruled("zab", only);
+    }
+    let mut run = plain("zab", cluster.nodes.len())?;
+    run.weights =
+        run.nodes().map(|node| rules.iter().map(|rule| rule.weights()[node.index()]).sum()).collect();
+    run.thresholds = run.spec().usual(&run.weights);
+    let rule = Expr::majority(rules.iter().map(as_expr).collect());
+    run.quorums =
+        Some(Quorums::Rules(run.spec().phases.iter().map(|phase| (phase.id, rule.clone())).collect()));
+    Ok(run)
+}
+
+/// Votes as an expression, in which a node stands once for each of its votes.
+fn as_expr(rule: &Rule) -> Expr {
+    Expr::choose(rule.threshold(0).0 as usize, each_vote(rule, NodeSet::full(rule.nodes())))
+}

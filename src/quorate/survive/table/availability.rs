@@ -1,0 +1,78 @@
+//! How often writes are possible if each site is down independently of the others.
+//!
+//! The sum is over every set of sites that may be down. Sites that are alike are counted by number, and a branch ends
+//! as soon as the sites that are left cannot change its answer.
+
+use crate::scenario::{Words, words};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Answer, Cluster, Loss, Step};
+use std::collections::BTreeMap;
+
+/// The share of the time for which a site is down.
+pub(super) const SITE_DOWN: f64 = 0.01;
+const MINUTES_A_YEAR: f64 = 365.0 * 24.0 * 60.0;
+
+/// The share of the time without writes anywhere, if the cluster has sites.
+pub(super) fn unavailable(cluster: &Cluster, rule: &dyn Rule) -> Option<f64> {
+    let likeness = cluster.likeness(rule);
+    let mut alike: BTreeMap<Vec<usize>, Vec<Loss>> = BTreeMap::new();
+    for site in 0..cluster.sites.len() {
+        let mut nodes: Vec<usize> = cluster.at(Some(site)).map(|node| likeness[node]).collect();
+        nodes.sort_unstable();
+        if !nodes.is_empty() {
+            alike.entry(nodes).or_default().push(Loss::Site(site));
+        }
+    }
+    let classes: Vec<Vec<Loss>> = alike.into_values().collect();
+    let stops = |step: &Step| {
+        rule.judge(std::slice::from_ref(step)).verdict.outcome(cluster.system).writes == Answer::No
+    };
+    // With `two_node`, a side that is too small for a quorum has one again when it shrinks further.
+    let is_monotone = !rule.rests_on_fencing();
+    (!classes.is_empty()).then(|| chance(&stops, is_monotone, &classes, &mut Step::lose(Vec::new())))
+}
+
+/// The chance that writes stop, if `down` is down and the sites of `classes` may be.
+fn chance(stops: &dyn Fn(&Step) -> bool, is_monotone: bool, classes: &[Vec<Loss>], down: &mut Step) -> f64 {
+    if (is_monotone || classes.is_empty()) && stops(down) {
+        return 1.0;
+    }
+    let Some((class, rest)) = classes.split_first() else { return 0.0 };
+    let before = down.losses.len();
+    down.losses.extend(classes.iter().flatten());
+    let mut sum = 0.0;
+    if !is_monotone || stops(down) {
+        // The binomial distribution, term by term.
+        let mut exactly = class.iter().fold(1.0, |all_up, _| all_up * (1.0 - SITE_DOWN));
+        for count in 0..=class.len() {
+            down.losses.truncate(before);
+            down.losses.extend(&class[..count]);
+            sum += exactly * chance(stops, is_monotone, rest, down);
+            exactly *= (class.len() - count) as f64 / (count + 1) as f64 * SITE_DOWN / (1.0 - SITE_DOWN);
+        }
+    }
+    down.losses.truncate(before);
+    sum
+}
+
+pub(super) fn sentence(unavailable: f64) -> Words {
+    // Three digits after the nines, and rounded down, so that it is never 100 % by rounding.
+    let (mut scale, lost) = (1.0, unavailable * 100.0);
+    while lost * scale < 100.0 && scale < 1e10 {
+        scale *= 10.0;
+    }
+    let percent = (100.0 * scale - (lost * scale * (1.0 - 1e-9)).ceil()) / scale;
+    let minutes = unavailable * MINUTES_A_YEAR;
+    let time = match minutes.round() as u64 {
+        0..2 => words!("a minute or less"),
+        count @ 2..180 => words!("{count} minutes", count),
+        count => words!("{count} hours", count = (count + 30) / 60),
+    };
+    words!(
+        "If each site is down {down} % of the time, independently, writes are possible {percent} % of the \
+         time: all but {time} a year.",
+        down = SITE_DOWN * 100.0,
+        percent,
+        time
+    )
+}

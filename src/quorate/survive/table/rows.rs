@@ -1,0 +1,363 @@
+//! Judges every loss of one or two things, and folds the cases with the same answer into rows.
+
+use super::weakness::Weakness;
+use super::{Group, Row};
+use crate::scenario::{Words, words};
+use crate::survive::model::finding::{Finding, Verdict};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Cluster, Loss, Step, durability, phrases};
+use std::collections::BTreeMap;
+
+/// The most sites that each have a row of their own.
+const SITE_ROWS_MAX: usize = 5;
+/// The most cases of a row whose reasons are compared. A row with more always names its example.
+const COMPARED_MAX: usize = 64;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::survive) enum Kind {
+    Node,
+    Rack,
+    Site,
+    Link,
+}
+
+/// One thing that can fail.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::survive) struct Unit {
+    pub kind: Kind,
+    /// Its name in a question.
+    pub name: String,
+    pub losses: Vec<Loss>,
+    /// The site that it is, or is in; for a link, its ends.
+    sites: [Option<usize>; 2],
+}
+
+impl Unit {
+    /// Its name in a sentence.
+    pub fn words(&self) -> Words {
+        match self.kind {
+            Kind::Node | Kind::Site => phrases::name(&self.name),
+            Kind::Rack => words!("rack {name}", name = self.name),
+            Kind::Link => words!("link {name}", name = self.name.replacen("..", "–", 1)),
+        }
+    }
+
+    pub fn lost(&self) -> Step {
+        Step::lose(self.losses.clone())
+    }
+
+    /// Whether its loss leaves nothing of a smaller unit to lose.
+    pub fn covers(&self, other: &Self) -> bool {
+        match self.kind {
+            Kind::Site => other.sites.contains(&self.sites[0]),
+            Kind::Rack => other.kind == Kind::Node && self.losses.contains(&other.losses[0]),
+            Kind::Node | Kind::Link => false,
+        }
+    }
+}
+
+/// The nodes that run, the racks, and the sites at which any node runs.
+pub(super) fn parts(cluster: &Cluster) -> Vec<Unit> {
+    let unit =
+        |kind, loss, site| Unit { kind, name: cluster.name_of(loss), losses: vec![loss], sites: [site; 2] };
+    let started = || cluster.nodes.iter().enumerate().filter(|(_, node)| node.started);
+    let mut units: Vec<Unit> =
+        started().map(|(index, node)| unit(Kind::Node, Loss::Node(index), node.site)).collect();
+    units.extend(cluster.racks().into_iter().map(|rack| Unit {
+        kind: Kind::Rack,
+        losses: Step::of_nodes(&rack.nodes).losses,
+        sites: [cluster.nodes[rack.nodes[0]].site; 2],
+        name: rack.name,
+    }));
+    let sites = (0..cluster.sites.len()).filter(|site| started().any(|(_, node)| node.site == Some(*site)));
+    units.extend(sites.map(|site| unit(Kind::Site, Loss::Site(site), Some(site))));
+    units
+}
+
+/// The [`parts`], and the links between their sites.
+pub(super) fn units(cluster: &Cluster) -> Vec<Unit> {
+    let mut units = parts(cluster);
+    let sites: Vec<usize> =
+        units.iter().filter(|unit| unit.kind == Kind::Site).filter_map(|unit| unit.sites[0]).collect();
+    for (index, a) in sites.iter().copied().enumerate() {
+        units.extend(sites[index + 1..].iter().map(|b| Unit {
+            kind: Kind::Link,
+            name: cluster.name_of(Loss::Link(a, *b)),
+            losses: vec![Loss::Link(a, *b)],
+            sites: [Some(a), Some(*b)],
+        }));
+    }
+    units
+}
+
+/// A verdict, and whether acknowledged writes are kept, a copy is left, and none need be forced. Less is worse.
+type Grade = (Verdict, [bool; 3]);
+
+/// The loss of two units, or of one, which then stands twice.
+#[derive(Clone, Copy)]
+struct Case {
+    units: [u16; 2],
+    verdict: Grade,
+    /// What the rule has to spare. It only picks the example, so it need not be exact.
+    margin: f32,
+}
+
+struct Table<'a> {
+    cluster: &'a Cluster,
+    rule: &'a dyn Rule,
+    units: &'a [Unit],
+    rows: Vec<Row>,
+}
+
+/// The rows for losses at once.
+pub(super) fn rows(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) -> Vec<Row> {
+    use Kind::{Link, Node, Rack, Site};
+    let mut table = Table { cluster, rule, units, rows: Vec::new() };
+    if !rule.judge(&[]).verdict.writes() {
+        table.rows.push(Row::new(cluster, rule, Group::Nodes, words!("nothing"), Vec::new()));
+    }
+    table.singles(Group::Nodes, Node);
+    table.pairs(Group::Nodes, [Node, Node]);
+    table.many_nodes(&weak.fewest_fatal);
+    table.singles(Group::Sites, Rack);
+    table.singles(Group::Sites, Site);
+    if let Some(loss @ Loss::Isolation(node)) = rule.isolation() {
+        let lost = words!("all links of {name}", name = cluster.nodes[node].name);
+        table.rows.push(Row::new(cluster, rule, Group::Links, lost, vec![Step::lose(vec![loss])]));
+    }
+    table.singles(Group::Links, Link);
+    let kinds = [[Rack, Node], [Rack, Rack], [Site, Node], [Site, Rack], [Site, Site]];
+    for kinds in kinds.into_iter().chain([Node, Rack, Site, Link].map(|other| [Link, other])) {
+        table.pairs(Group::Pairs, kinds);
+    }
+    table.rows
+}
+
+impl Table<'_> {
+    fn of_kind(&self, kind: Kind) -> Vec<u16> {
+        (0..self.units.len() as u16).filter(|unit| self.unit(*unit).kind == kind).collect()
+    }
+
+    fn unit(&self, index: u16) -> &Unit {
+        &self.units[usize::from(index)]
+    }
+
+    fn names(&self, units: impl IntoIterator<Item = u16>) -> Vec<Words> {
+        units.into_iter().map(|unit| self.unit(unit).words()).collect()
+    }
+
+    /// Judges a case. It is written into `step`, so that a long search need not allocate.
+    fn judge(&self, [a, b]: [u16; 2], step: &mut Step) -> Finding {
+        step.losses.clone_from(&self.unit(a).losses);
+        if a != b {
+            step.losses.extend(&self.unit(b).losses);
+        }
+        self.rule.judge(std::slice::from_ref(step))
+    }
+
+    fn case(&self, units: [u16; 2], step: &mut Step) -> Case {
+        let Finding { verdict, tally, .. } = self.judge(units, step);
+        let verdict = if units[0] == units[1] { verdict } else { verdict.coarse() };
+        // Only with a known primary do cases that stop differ in what becomes of the data.
+        let (steps, is_alike) = (std::slice::from_ref(step), !self.cluster.system.fails_over());
+        let data = [
+            self.rule.sole_holders(steps).is_none(),
+            is_alike || durability::has_copy(self.cluster, steps),
+            is_alike || !durability::needs_forcing(self.rule, steps),
+        ];
+        Case { units, verdict: (verdict, data), margin: tally.margin() as f32 }
+    }
+
+    fn push(&mut self, group: Group, lost: Words, cases: &[Case]) {
+        let Some(worst) = cases.iter().min_by(|a, b| a.margin.total_cmp(&b.margin)) else { return };
+        let row_of = |case: &Case| {
+            let mut step = Step::lose(Vec::new());
+            self.judge(case.units, &mut step);
+            Row::new(self.cluster, self.rule, group, lost.clone(), vec![step])
+        };
+        let mut row = Row { cases: cases.iter().map(|case| case.units).collect(), ..row_of(worst) };
+        let differs = |other: Row| other.why != row.why || other.data_why != row.data_why;
+        if cases.len() > COMPARED_MAX || cases.iter().map(row_of).any(differs) {
+            let mut names = self.names(worst.units);
+            names.dedup();
+            row.why =
+                words!("Take the loss of {example}. {why}", example = phrases::all_of(names), why = row.why);
+        }
+        self.rows.push(row);
+    }
+
+    fn singles(&mut self, group: Group, kind: Kind) {
+        let mut step = Step::lose(Vec::new());
+        let cases: Vec<Case> =
+            self.of_kind(kind).into_iter().map(|unit| self.case([unit; 2], &mut step)).collect();
+        if cases.len() == 1 || kind == Kind::Site && cases.len() <= SITE_ROWS_MAX {
+            return cases
+                .iter()
+                .for_each(|case| self.push(group, self.unit(case.units[0]).words(), &[*case]));
+        }
+        let folded = by_verdict(cases);
+        for (index, cases) in folded.iter().enumerate() {
+            let what = noun(kind);
+            let lost = match (folded.len(), folded.len() - index) {
+                (1, _) => words!("any 1 {what}", what),
+                (_, 1) if cases.len() > 2 => words!("any other {what}", what),
+                _ => phrases::one_of(self.names(cases.iter().map(|case| case.units[0]))),
+            };
+            self.push(group, lost, cases);
+        }
+    }
+
+    fn pairs(&mut self, group: Group, kinds: [Kind; 2]) {
+        let (mut cases, mut step, seconds) = (Vec::new(), Step::lose(Vec::new()), self.of_kind(kinds[1]));
+        for a in self.of_kind(kinds[0]) {
+            for b in seconds.iter().copied().filter(|b| kinds[0] != kinds[1] || a < *b) {
+                if !self.unit(a).covers(self.unit(b)) && !self.unit(b).covers(self.unit(a)) {
+                    cases.push(self.case([a, b], &mut step));
+                }
+            }
+        }
+        // The worst and the best verdict of the cases in which each unit takes part.
+        let mut spans = vec![((Verdict::Writes, [true; 3]), (Verdict::Stops, [false; 3])); self.units.len()];
+        for case in &cases {
+            for span in case.units.map(usize::from) {
+                spans[span] = (spans[span].0.min(case.verdict), spans[span].1.max(case.verdict));
+            }
+        }
+        let folded = by_verdict(cases);
+        let count = folded.len();
+        if let Some(labels) = self.by_relation(kinds, &folded) {
+            return labels.into_iter().zip(&folded).for_each(|(lost, cases)| self.push(group, lost, cases));
+        }
+        for (index, mut cases) in folded.into_iter().enumerate() {
+            if count == 1 {
+                return self.push(group, any_two(kinds), &cases);
+            }
+            let (verdict, is_last) = (cases[0].verdict, index + 1 == count);
+            let decides = |unit: &u16| spans[usize::from(*unit)] == (verdict, verdict);
+            for (own, other) in [(kinds[0], kinds[1]), (kinds[1], kinds[0])] {
+                let is_in =
+                    |case: &Case| case.units.iter().any(|unit| self.unit(*unit).kind == own && decides(unit));
+                let (decided, rest): (Vec<Case>, Vec<Case>) = cases.iter().copied().partition(is_in);
+                let deciding: Vec<u16> = self.of_kind(own).into_iter().filter(decides).collect();
+                // The last verdict needs no more than one row, as that can say "any other".
+                let is_short = rest.is_empty() && deciding.len() <= phrases::NAMES_MAX;
+                if decided.len() > 1 && (!is_last || is_short) {
+                    self.push(group, with_any(phrases::one_of(self.names(deciding)), other), &decided);
+                    cases = rest;
+                }
+            }
+            if let Some(worst) = cases.iter().min_by(|a, b| a.margin.total_cmp(&b.margin)) {
+                let (example, count) = (phrases::all_of(self.names(worst.units)), cases.len());
+                let lost = match count {
+                    1 => example,
+                    _ if is_last => any_other_two(kinds),
+                    2 => {
+                        let [first, second] =
+                            [0, 1].map(|case| phrases::all_of(self.names(cases[case].units)));
+                        words!("{first}, or {second}", first, second)
+                    }
+                    _ => words!("{example}, or a pair like it ({count} in all)", example, count),
+                };
+                self.push(group, lost, &cases);
+            }
+        }
+    }
+
+    /// What is lost in each of two sets of cases, if all that parts them is whether the two things are together.
+    fn by_relation(&self, kinds: [Kind; 2], folded: &[Vec<Case>]) -> Option<[Words; 2]> {
+        let [worse, better] = folded else { return None };
+        let parted = |is_together: &dyn Fn(&Unit, &Unit) -> bool, [together, apart]: [Words; 2]| {
+            let side = |case: &Case| is_together(self.unit(case.units[0]), self.unit(case.units[1]));
+            let first = side(&worse[0]);
+            let parts =
+                worse.iter().all(|case| side(case) == first) && better.iter().all(|case| side(case) != first);
+            parts.then_some(if first { [together, apart] } else { [apart, together] })
+        };
+        let at_site = |a: &Unit, b: &Unit| a.sites.contains(&b.sites[0]);
+        let on_rack = |a: &Unit, b: &Unit| match (a.losses[0], b.losses[0]) {
+            (Loss::Node(x), Loss::Node(y)) => {
+                at_site(a, b) && self.cluster.nodes[x].rack == self.cluster.nodes[y].rack
+            }
+            _ => false,
+        };
+        match kinds {
+            [Kind::Link, Kind::Node] => parted(
+                &at_site,
+                [words!("a link and a node at one of its ends"), words!("a link and a node elsewhere")],
+            ),
+            [Kind::Node, Kind::Node] => {
+                parted(&at_site, [words!("2 nodes at the same site"), words!("2 nodes at different sites")])
+                    .or_else(|| {
+                        parted(
+                            &on_rack,
+                            [words!("2 nodes on the same rack"), words!("2 nodes on different racks")],
+                        )
+                    })
+            }
+            _ => None,
+        }
+    }
+
+    /// The rows for the most nodes that may be lost, and for one more, if those are more than two.
+    fn many_nodes(&mut self, fatal: &[usize]) {
+        let alike = self.cluster.likeness(self.rule);
+        let mut started = (0..alike.len()).filter(|node| self.cluster.nodes[*node].started);
+        let are_alike = fatal.first().is_some_and(|first| started.all(|node| alike[node] == alike[*first]));
+        for count in (fatal.len().saturating_sub(1)..=fatal.len()).filter(|count| *count > 2) {
+            // With a known primary, sets of the same size differ in whether they fail over and in what they lose.
+            let lost = match count < fatal.len() && !self.cluster.system.fails_over() || are_alike {
+                true => words!("any {count} nodes", count),
+                false => {
+                    let names =
+                        fatal[..count].iter().map(|node| phrases::name(&self.cluster.nodes[*node].name));
+                    words!("{count} nodes: {names}", count, names = phrases::all_of(names.collect()))
+                }
+            };
+            let steps = vec![Step::of_nodes(&fatal[..count])];
+            self.rows.push(Row::new(self.cluster, self.rule, Group::Nodes, lost, steps));
+        }
+    }
+}
+
+/// The cases of each verdict, the worst first.
+fn by_verdict(cases: Vec<Case>) -> Vec<Vec<Case>> {
+    let mut folded: BTreeMap<Grade, Vec<Case>> = BTreeMap::new();
+    cases.into_iter().for_each(|case| folded.entry(case.verdict).or_default().push(case));
+    folded.into_values().collect()
+}
+
+pub(super) fn noun(kind: Kind) -> Words {
+    match kind {
+        Kind::Node => words!("node"),
+        Kind::Rack => words!("rack"),
+        Kind::Site => words!("site"),
+        Kind::Link => words!("link"),
+    }
+}
+
+fn with_any(names: Words, kind: Kind) -> Words {
+    match kind {
+        Kind::Link => words!("{names}, and any link", names),
+        Kind::Node | Kind::Rack | Kind::Site => {
+            words!("{names}, and 1 more {what}", names, what = noun(kind))
+        }
+    }
+}
+
+fn any_two([first, second]: [Kind; 2]) -> Words {
+    let (what, other) = (noun(first), noun(second));
+    match first {
+        _ if first == second => words!("any 2 {what}s", what),
+        Kind::Link if second == Kind::Site => words!("any link and a third site"),
+        Kind::Link => words!("any link and any {other}", other),
+        Kind::Node | Kind::Rack | Kind::Site => words!("any {what} and 1 more {other}", what, other),
+    }
+}
+
+fn any_other_two([first, second]: [Kind; 2]) -> Words {
+    let (what, other) = (noun(first), noun(second));
+    match first == second {
+        true => words!("any other 2 {what}s", what),
+        false => words!("any other {what} and {other}", what, other),
+    }
+}
