@@ -39,7 +39,8 @@ pub fn properties<P: Protocol>() -> Vec<Box<dyn Property>> {
     (registered::<P>().properties)()
 }
 
-fn registered<P: Protocol>() -> &'static catalogue::Entry {
+/// The protocol's entry in the catalogue.
+pub fn registered<P: Protocol>() -> &'static catalogue::Entry {
     catalogue::find(P::SPEC.id).expect("registered")
 }
 

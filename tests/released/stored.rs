@@ -12,10 +12,11 @@ use serde_json::Value;
 use std::path::{Path, PathBuf};
 
 /// The documents that open whole, but whose run has changed so that one of their claims is false.
-const OTHER_RUNS: [&str; 3] = [
+const OTHER_RUNS: [&str; 4] = [
     "788d53ce/documents/lock-service.fencing.json",
     "788d53ce/documents/lock-service.no-fencing.json",
     "788d53ce/documents/raft.cap.json",
+    "b030bc42/documents/kafka.watermark.json",
 ];
 
 fn documents() -> impl Iterator<Item = PathBuf> {

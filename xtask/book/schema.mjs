@@ -21,6 +21,8 @@ function values(shape) {
   if (shape.prefixItems) return `\\[${shape.prefixItems.map(values).join(", ")}\\]`;
   if (shape.items) return say(shape.maxItems === 2 && shape.minItems === 2 ? "pair of {items}" : "list of {items}", { items: values(shape.items) });
   if (shape.properties?.en) return code('{"en", "zh"}');
+  // Only a time has two types: a number of milliseconds, or a string with a unit.
+  if (Array.isArray(shape.type)) return `${values({ ...shape, type: "number", pattern: undefined })} ms`;
   if (shape.pattern) return code(shape.pattern);
   const range = shape.maximum < 1e9 && "minimum" in shape ? ` ${shape.minimum}…${shape.maximum}` : "";
   return say(shape.type ?? "as in a scenario") + range;

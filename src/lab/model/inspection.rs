@@ -69,6 +69,12 @@ pub struct Inspection<'a> {
     /// The number of entries that it keeps outside its log, although its primary lacks them.
     #[doc(hidden)]
     pub errant: u32,
+    /// The primary that it replicates from.
+    #[doc(hidden)]
+    pub upstream: Option<NodeId>,
+    /// Whether an operator promoted it without notifying the controllers, which may undo the promotion.
+    #[doc(hidden)]
+    pub is_provisional: bool,
     /// What it has done with versions and snapshots in its last step.
     #[doc(hidden)]
     pub mvcc: &'a [super::mvcc::Event],

@@ -97,6 +97,10 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// goes down.
     fn leave(&mut self, _turn: &mut Turn<'_, Self>) {}
 
+    /// Whether a clean shutdown waits until the messages in flight are delivered.
+    #[doc(hidden)]
+    const DRAINS: bool = true;
+
     /// What the operating system sends when the node's process is killed: the resets of its connections.
     #[doc(hidden)]
     const RESETS: Option<fn(&mut Self, &mut Turn<'_, Self>)> = None;

@@ -89,6 +89,11 @@ impl<S> Config<S> {
         std::iter::once(&self.set).chain(self.overrides.values())
     }
 
+    /// The servers whose priority allows them to be promoted.
+    pub(super) fn promotable(&self) -> NodeSet {
+        self.servers.iter().filter(|node| self.priorities[node.index()] > 0).collect()
+    }
+
     /// The servers other than this one.
     pub(super) const fn others(&self, node: NodeId) -> NodeSet {
         self.servers.minus(NodeSet::only(node))

@@ -31,7 +31,7 @@ pub struct Link {
     /// The primary, which may be the server itself; `None` before its first start.
     pub(super) primary: Option<NodeId>,
     /// The number of its connection to that primary.
-    pub(super) connection: u32,
+    pub(super) connection: u64,
 }
 
 /// One write to the disk.

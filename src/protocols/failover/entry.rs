@@ -5,7 +5,7 @@ pub(super) use crate::check::WRITES_KEPT;
 use super::properties;
 use crate::catalogue::Details;
 use crate::check::{Answered, Answers, Goals, Ground, LeaderReplaced, Point};
-use crate::model::{Arg, FOLLOW, Heeds, PROMOTE, Protocol, Setup, Span, Spec, Text, Witness};
+use crate::model::{Arg, FOLLOW, Heeds, PROMOTE, Protocol, Settings, Setup, Span, Spec, Text, Witness};
 use crate::sim::{FaultKind, Intervention, Plan};
 
 pub(super) const ONE_ACKNOWLEDGES: &str = "one-acknowledges";
@@ -76,4 +76,22 @@ pub(super) fn too_many(setting: &'static str, asked: u32, there: usize, then: Te
 pub(super) fn too_few(setup: &Setup<'_>) -> Option<Witness> {
     let text = text!("The last node is the controller, so this system needs at least two nodes.");
     (setup.rule.nodes() < 2).then(|| Witness::plain(text))
+}
+
+/// Warns about a setting that the real system reads in seconds, if its number of milliseconds would be a usual number of
+/// seconds: a whole number up to four times the default. Timeouts that are scaled down 100 times are above that.
+pub(super) fn mistaken_unit(spec: &Spec, setup: &Setup<'_>, in_seconds: &[&'static str]) -> Option<Witness> {
+    let defaults = Settings::defaults(spec.settings);
+    in_seconds.iter().find_map(|setting| {
+        let (us, default_seconds) = (setup.settings.span(setting).0, defaults.span(setting).0 / 1_000_000);
+        let ms = us / 1_000;
+        (us.is_multiple_of(1_000) && (1..=4 * default_seconds).contains(&ms)).then(|| Witness {
+            args: vec![("setting", Arg::Word(Text::same(setting))), ("number", Arg::Wide(ms))],
+            ..Witness::plain(text!(
+                "unit",
+                "`{setting}` is only {number} ms. The real system reads this setting in seconds. If you \
+                 mean seconds, write \"{number}s\" in the scenario file."
+            ))
+        })
+    })
 }

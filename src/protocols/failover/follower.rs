@@ -34,7 +34,7 @@ impl Follower {
 impl<R: Record> Replica<R> {
     /// Opens a new connection, so that answers on earlier ones no longer count.
     pub fn connect<P: System<Record = R>>(&mut self, turn: &mut Turn<'_, P>, primary: NodeId, epoch: Ballot) {
-        let connection = self.disk.link.connection + 1;
+        let connection = self.disk.link.connection.max(self.incarnation) + 1;
         let link = Link { epoch: epoch.max(self.epoch()), primary: Some(primary), connection };
         turn.persist(&mut self.disk, Write::Link(link));
         self.fetch(turn, primary, true);

@@ -26,7 +26,9 @@
 //! # Invariants
 //!
 //! - A replica appends only where its log has the fingerprint that the primary's has.
-//! - Within one connection, a replica's log only grows.
+//! - Within one connection, a replica's log only grows. No connection number is reused, even with a new disk.
+//!
+//! Builds with debug assertions check each node's `invariants` after every step.
 //!
 //! # What keeps its promises
 //!
@@ -63,6 +65,8 @@ mod primary;
 mod properties;
 mod replica;
 mod shipping;
+#[cfg(test)]
+mod tests;
 mod words;
 
 pub use kafka::Kafka;
@@ -70,7 +74,7 @@ pub use mysql::MySql;
 pub use patroni::Patroni;
 pub use redis::Redis;
 
-use crate::model::Protocol;
+use crate::model::{NodeId, Protocol, Turn};
 
 /// A system that is built on the shared mechanism.
 trait System:
@@ -85,4 +89,14 @@ trait System:
     type Record: disk::Record;
     /// Its settings.
     type Set;
+
+    /// Panics if the node's state is inconsistent, which is a bug in this module. No fault or flaw may cause that.
+    fn invariants(&self, me: NodeId, config: &Self::Config);
+
+    /// Checks the invariants in builds with debug assertions.
+    fn debug_check(&self, turn: &Turn<'_, Self>) {
+        if cfg!(debug_assertions) {
+            self.invariants(turn.me, turn.config);
+        }
+    }
 }

@@ -23,7 +23,7 @@ pub(super) struct Primary {
 /// What a primary knows of a replica.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Progress {
-    pub connection: u32,
+    pub connection: u64,
     /// The end of the log that it holds.
     pub matched: Index,
     /// The end of what was shipped to it.
@@ -81,9 +81,23 @@ impl Primary {
     }
 
     /// Forgets a replica, and returns whether it had this connection.
-    pub fn close(&mut self, replica: NodeId, connection: u32) -> bool {
+    pub fn close(&mut self, replica: NodeId, connection: u64) -> bool {
         self.progress.get(&replica).is_some_and(|own| own.connection <= connection)
             && self.progress.remove(&replica).is_some()
+    }
+
+    /// Panics if this state contradicts the set of replicas or the end of the log.
+    pub fn invariants(&self, replicas: NodeSet, last: Index) {
+        for (replica, progress) in &self.progress {
+            assert!(replicas.contains(*replica), "counts a node that is not a replica");
+            assert!(progress.matched <= progress.sent, "ships entries that are already confirmed");
+            assert!(progress.sent <= last, "has shipped entries that are not in its log");
+        }
+        assert!(self.waiting.is_sorted_by(|a, b| a.index < b.index), "the waiting writes are out of order");
+        assert!(
+            self.waiting.last().is_none_or(|write| write.index <= last),
+            "a waiting write is not in the log"
+        );
     }
 
     fn deadline(&self) -> Option<LocalTime> {
@@ -165,7 +179,7 @@ impl<R: Record> Replica<R> {
             return turn.because(Shared::Late { from });
         }
         let known = primary.progress.get(&from).copied();
-        // A replica that has lost its disk counts its connections anew, and is heard once the old one is long silent.
+        // A replica's numbers decrease if it loses its disk and its clock is set back, so a silent connection expires.
         if known.is_some_and(|known| {
             connection < known.connection && (turn.now - known.heard).0 < 4 * shipping.fetch.0
         }) {

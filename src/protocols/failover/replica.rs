@@ -1,6 +1,7 @@
 //! A server: its roles, the changes between them, and its clients.
 
 use super::System;
+use super::config::{Config, Divergence};
 use super::disk::{Disk, Link, Record, Write};
 use super::follower::Follower;
 use super::primary::Primary;
@@ -14,6 +15,9 @@ use crate::model::{
 pub(super) struct Replica<R> {
     pub disk: Disk<R>,
     pub role: Role,
+    /// A number above those of all connections before its last start, and below those of all later ones. It depends on
+    /// the clock, so that numbers are not reused after the loss of a disk.
+    pub incarnation: u64,
 }
 
 /// The role of a server, with the state that only this role has.
@@ -46,7 +50,8 @@ impl<R: Record> Replica<R> {
     /// A server that has just started, and has no role yet.
     pub fn boot<P: System<Record = R>>(disk: Disk<R>, turn: &mut Turn<'_, P>) -> Self {
         turn.because(Shared::Start { last: disk.log.last_index() });
-        Self { disk, role: Role::Detached }
+        let incarnation = disk.link.connection.max(turn.now.0) + 1;
+        Self { disk, role: Role::Detached, incarnation }
     }
 
     /// Takes the role that it had before its restart, or that the cluster was set up with.
@@ -130,7 +135,7 @@ impl<R: Record> Replica<R> {
         message: Message,
     ) {
         let own = self.disk.link.connection;
-        let is_current = |connection: u32| self.upstream() == Some(from) && connection == own;
+        let is_current = |connection: u64| self.upstream() == Some(from) && connection == own;
         match message {
             Message::Fetch(fetch) => self.on_fetch(turn, from, &fetch),
             Message::Ship(ship) if is_current(ship.connection) => self.on_ship(turn, from, &ship),
@@ -231,7 +236,35 @@ impl<R: Record> Replica<R> {
             log: Some(&self.disk.log),
             commit: waits_from.map_or(self.last(), Index::before),
             errant: self.disk.errant.len() as u32,
+            upstream: self.upstream(),
             ..Inspection::default()
+        }
+    }
+
+    /// Panics if its disk or its role is inconsistent.
+    pub fn invariants<S>(&self, me: NodeId, config: &Config<S>) {
+        let (Disk { link, errant, flushed, watermark, .. }, last) = (&self.disk, self.last());
+        assert!(*flushed <= last, "has flushed beyond the end of its log");
+        assert!(*flushed == last || !config.shipping.flushes, "has not flushed an entry");
+        assert!(*watermark <= last, "the high watermark is beyond the end of the log");
+        assert!(errant.is_empty() || config.shipping.divergence == Divergence::Keep, "keeps errant entries");
+        match &self.role {
+            Role::Detached => {}
+            Role::Follower(_) => {
+                assert!(
+                    link.primary.is_some_and(|node| config.others(me).contains(node)),
+                    "follows no other server"
+                );
+                assert!(link.connection > self.incarnation, "uses a connection of an earlier incarnation");
+            }
+            Role::Primary(primary) => {
+                assert!(
+                    link.primary == Some(me) && link.epoch.node() == me,
+                    "leads in another server's epoch"
+                );
+                assert!(errant.is_empty(), "leads with errant entries");
+                primary.invariants(config.others(me), last);
+            }
         }
     }
 }

@@ -11,7 +11,7 @@ variants! {
             /// The latest epoch that the replica has heard of.
             epoch: Ballot,
             /// The number of its connection.
-            connection: u32,
+            connection: u64,
             /// Its last entry.
             last: EntryId,
             /// The fingerprint of its log.
@@ -24,7 +24,7 @@ variants! {
             /// The primary's epoch.
             epoch: Ballot,
             /// The number of the replica's connection.
-            connection: u32,
+            connection: u64,
             /// The index before the entries.
             prev: Index,
             /// The fingerprint of the log up to `prev`.
@@ -39,7 +39,7 @@ variants! {
             /// The primary's epoch.
             epoch: Ballot,
             /// The number of the replica's connection.
-            connection: u32,
+            connection: u64,
             /// The primary's last entry of that entry's epoch, or of an earlier one.
             end: EntryId,
         },
@@ -48,7 +48,7 @@ variants! {
             /// The sender's epoch.
             epoch: Ballot,
             /// The number of the connection.
-            connection: u32,
+            connection: u64,
         },
     }
 }

@@ -88,7 +88,7 @@ pub(super) fn print(
     Ok(())
 }
 
-/// Reads `FROM..TO`, or `FROM..TO/COUNT` with the number of values to try. Only times may have decimals.
+/// Reads `FROM..TO`, or `FROM..TO/COUNT` with the number of values to try. Only times may have decimals or units.
 fn range(text: &str, unit: u64) -> Option<(RangeInclusive<u64>, usize)> {
     let (ends, tries) = match text.split_once('/') {
         Some((ends, count)) => {
@@ -97,8 +97,8 @@ fn range(text: &str, unit: u64) -> Option<(RangeInclusive<u64>, usize)> {
         None => (text, TRIES.0),
     };
     let value = |end: &str| {
-        let end =
-            end.trim().parse::<f64>().ok().filter(|end| *end >= 0.0 && (unit > 1 || end.fract() == 0.0))?;
+        let end = if unit > 1 { crate::scenario::parse_ms(end.trim()) } else { end.trim().parse().ok() };
+        let end = end.filter(|end| *end >= 0.0 && (unit > 1 || end.fract() == 0.0))?;
         Some((end * unit as f64).round() as u64)
     };
     let (from, to) = ends.split_once("..")?;

@@ -1,7 +1,7 @@
 //! The field of a figure that the reader can change, and its values.
 
 use crate::model::{Lang, SettingKind, said};
-use crate::scenario::{Parameter, Refusal, Scenario, Words, clipped, from_json, to_json, words};
+use crate::scenario::{Parameter, Refusal, Scenario, Words, as_ms, clipped, from_json, to_json, words};
 use crate::sweep::Axis;
 use serde_json::Value;
 
@@ -124,14 +124,18 @@ impl Control {
         let text = match &self.axis.values[index] {
             Value::Bool(true) => said!(lang, "on"),
             Value::Bool(false) => said!(lang, "off"),
-            Value::Array(ends) => ends.iter().map(Value::to_string).collect::<Vec<_>>().join("–"),
+            Value::Array(ends) => {
+                let text = |end: &Value| as_ms(end).map_or_else(|| end.to_string(), |ms| ms.to_string());
+                ends.iter().map(text).collect::<Vec<_>>().join("–")
+            }
+            Value::String(_) if self.unit > 1 => return self.value(index),
             Value::Null | Value::Number(_) | Value::String(_) | Value::Object(_) => self.value(index),
         };
         if self.unit > 1 { text + " ms" } else { text }
     }
 
     pub(super) fn number(&self, index: usize) -> Option<f64> {
-        self.axis.values[index].as_f64()
+        as_ms(&self.axis.values[index])
     }
 
     pub(super) fn scenario(&self, index: usize) -> Result<Scenario, Refusal> {

@@ -61,6 +61,7 @@ pub use format::document::fill_built_in;
 pub(crate) use format::document::seed;
 pub use format::document::{EDITABLE, NODES_USUAL, fill, from_json, to_json, to_json_pretty};
 pub(crate) use format::document::{beyond_explorer, version};
+pub(crate) use format::duration::{as_ms, parse_ms};
 pub(crate) use format::fence::{Fenced, unfenced};
 pub(crate) use format::json::parse;
 pub use format::json::too_large;

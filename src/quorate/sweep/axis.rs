@@ -1,7 +1,9 @@
 //! The fields that a sweep varies or draws: their paths, their values, and how a document gets them.
 
 use crate::model::NODES_MAX;
-use crate::scenario::{Found, NODES_USUAL, Refusal, VALUES_MAX, Words, clipped, from_json, words};
+use crate::scenario::{
+    Found, NODES_USUAL, Refusal, VALUES_MAX, Words, as_ms, clipped, from_json, parse_ms, words,
+};
 use crate::sim::{Force, Stream};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
@@ -67,8 +69,12 @@ impl Axis {
     /// Refuses a value that is listed twice: its runs would be the same, and count double.
     pub(crate) fn check_distinct(&self) -> Result<(), Refusal> {
         let mut seen = BTreeSet::new();
-        let Some(value) = self.values.iter().map(Value::to_string).find(|value| !seen.insert(value.clone()))
-        else {
+        let text = |value: &Value| {
+            as_ms(value)
+                .filter(|_| value.is_string())
+                .map_or_else(|| value.to_string(), |ms| number(ms).to_string())
+        };
+        let Some(value) = self.values.iter().map(text).find(|value| !seen.insert(value.clone())) else {
             return Ok(());
         };
         Err(Refusal {
@@ -130,12 +136,12 @@ impl Axis {
                 found: Found::Nothing,
             })?;
         }
-        let (old, new) = (at.get("from").and_then(Value::as_f64), value.as_f64());
+        let (old, new) = (at.get("from").and_then(as_ms), as_ms(value));
         let Some((old, new)) = old.zip(new) else {
             *at = value.clone();
             return Ok(());
         };
-        if let Some(until) = at.get("until").and_then(Value::as_f64) {
+        if let Some(until) = at.get("until").and_then(as_ms) {
             at["until"] = number(until - old + new);
         }
         at["from"] = number(new);
@@ -260,10 +266,10 @@ fn counted(path: &str, values: &str) -> Result<String, Words> {
     }
 }
 
-/// The ends of a range without a count: `0..100`.
+/// The ends of a range without a count: `0..100`, or `1s..2s`.
 fn ends(text: &str) -> Option<(f64, f64)> {
     let (from, to) = text.split_once("..")?;
-    let [from, to] = [from, to].map(|end| end.trim().parse::<f64>().ok().filter(|end| end.is_finite()));
+    let [from, to] = [from, to].map(|end| parse_ms(end.trim()).filter(|end| end.is_finite()));
     from.zip(to)
 }
 

@@ -30,6 +30,8 @@ fn a_set_up_that_cannot_work_gets_one_sentence() {
         ("mysql-semisync", json!({"weights": [2, 1, 1]}), "the weights have no effect"),
         ("postgresql-patroni", set(1, json!({})), "needs at least two nodes"),
         ("postgresql-patroni", set(4, json!({"ttl": 20_000})), "reduces them to 1000 and 9500 ms"),
+        ("postgresql-patroni", set(4, json!({"ttl": 30, "loop_wait": 10})), "`ttl` is only 30 ms"),
+        ("redis-sentinel", set(6, json!({"min-replicas-max-lag": 10})), "write \"10s\""),
         ("kafka", set(1, json!({})), "needs at least two nodes"),
         ("kafka", set(3, json!({"min.insync.replicas": 3})), "at most 2, so Kafka uses that limit"),
     ] {
@@ -85,4 +87,23 @@ fn the_settings_of_a_write_are_kept_and_decide_what_is_promised() {
     let lax = read("kafka", json!({"write_settings": {"b": {"acks": "1"}}}));
     assert_eq!(from_json(&to_json(&lax)).as_ref(), Ok(&lax));
     assert!(!lax.promises("writes-kept") && read("kafka", json!({})).promises("writes-kept"));
+}
+
+#[test]
+fn times_can_have_units() {
+    let with = |[duration, ttl, from, delay]: [Value; 4]| {
+        let fields = json!({"duration": duration, "settings": {"ttl": ttl}, "faults": [{"crash": "S1", "from": from}],
+            "network": {"delay": delay}, "clients": [{"every": [delay, from]}, {"every": from}]});
+        read("postgresql-patroni", fields)
+    };
+    let plain = with([120_000, 30_000, 1_100, 5].map(Value::from));
+    for times in [["2m", "30s", "1.1s", "5ms"], ["2min", "0.5 m", "1100 ms", "0.005s"]] {
+        assert_eq!(with(times.map(Value::from)), plain);
+    }
+    for wrong in ["30", "s", "-1s", "1.s", ".5s", "1e1s", "1m30s", "30S", "30秒", "1h"] {
+        let refusal = from_json(&document("kafka", json!({"duration": wrong}))).expect_err(wrong);
+        assert!(refusal.to_string().contains("`duration` must be a time from 10 to 600000 ms"), "{refusal}");
+    }
+    let axis = |text| quorate::sweep::Axis::parse(text).expect("an axis");
+    assert_eq!(axis("duration=500ms..2s/4"), axis("duration=500..2000/4"));
 }

@@ -1,6 +1,7 @@
 //! Redis, MySQL, PostgreSQL and Kafka: against the real programs, and in storms.
 
 mod documents;
+mod recovery;
 mod rows;
 mod search;
 mod settings;

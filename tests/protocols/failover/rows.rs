@@ -99,6 +99,15 @@ impl<'a> Play<'a> {
         for (place, event) in events.iter().enumerate() {
             // An event that precedes a step of the protocol follows the one before it without a gap.
             let is_hurried = events.get(place + 1).is_some_and(|next| next["before"].is_string());
+            // KIP-101 assumes that the controller notices the leader's failure before the follower's restart. So the
+            // follower sends the last heartbeat, and its session ends last.
+            if let Some(next) = events.get(place + 1).filter(|next| is_hurried && next["do"] == "restart")
+                && row["system"] == "kafka"
+            {
+                play.nodes(&next["nodes"])
+                    .iter()
+                    .for_each(|node| play.trial.fire(node, "Heartbeat", play.now));
+            }
             play.perform(event);
             play.now = play.now + if is_hurried { Span(100) } else { GAP };
         }

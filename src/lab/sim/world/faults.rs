@@ -130,7 +130,7 @@ impl<P: Protocol> World<P> {
             }
         }
         // A connection that is closed in order still delivers what was sent on it.
-        if !is_clean {
+        if !(is_clean && P::DRAINS) {
             self.core.network.break_all(node);
         }
         if let Some(resets) = P::RESETS.filter(|_| was_running && manner != Manner::PowerCut) {

@@ -39,9 +39,10 @@ impl Broker {
     pub fn boot(disk: Disk<Record>, turn: &mut Turn<'_>) -> Self {
         let (mut replica, known) = (Replica::boot(disk, turn), Partition::default());
         let Record { life, is_clean, .. } = replica.disk.record;
+        replica.incarnation = replica.incarnation.max(life + 1);
         turn.persist(
             &mut replica.disk,
-            Write::Record(Record { life: 1 + life.max(turn.now.0), ..Record::default() }),
+            Write::Record(Record { life: replica.incarnation, ..Record::default() }),
         );
         let mut broker = Self { replica, was_clean: is_clean, known, lead: None };
         broker.maybe_truncate_to_watermark(turn);
@@ -76,6 +77,22 @@ impl Broker {
             participants: self.known.isr.or(lead.proposed.unwrap_or_default()),
             obstacle: (in_sync < needed).then_some(OutageCause::TooFewInSync { in_sync, needed }),
             ..path
+        }
+    }
+
+    /// Panics if its role contradicts the metadata that it has received.
+    pub fn invariants(&self, me: NodeId, config: &Config<Set>) {
+        self.replica.invariants(me, config);
+        let leader = self.replica.primary().map(|_| me).or(self.replica.upstream());
+        assert!(leader == self.known.leader(), "disagrees with its metadata about the leader");
+        assert!(self.lead.is_some() == (leader == Some(me)), "the leader's state does not match the role");
+        assert!(
+            self.known.lives.get(me.index()).is_none_or(|life| *life == self.replica.incarnation),
+            "uses the metadata of another incarnation"
+        );
+        if let Some(lead) = &self.lead {
+            assert!(lead.start <= self.replica.last(), "the leader has truncated its log");
+            assert!(lead.proposed.is_none_or(|isr| isr.contains(me)), "proposes an ISR without itself");
         }
     }
 
@@ -198,6 +215,10 @@ impl Broker {
         let progress = self.replica.primary().and_then(|primary| primary.progress.get(&follower));
         let (Some(lead), Some(progress)) = (&mut self.lead, progress) else { return };
         let (place, last) = (follower.index(), self.replica.last());
+        // A late fetch of an earlier incarnation may report entries that the follower has since lost (KIP-903).
+        if progress.connection < self.known.lives[place] {
+            return;
+        }
         if progress.matched >= lead.targets[place].0 {
             lead.caught_up[place] = if progress.matched == last { turn.now } else { lead.targets[place].1 };
             lead.targets[place] = (last, turn.now);

@@ -124,21 +124,21 @@ impl Controller {
     }
 
     fn on_heartbeat(&mut self, turn: &mut Turn<'_>, broker: NodeId, beat: &Heartbeat) {
-        self.heard[broker.index()] = turn.now;
         let mut partition = self.partition().clone();
         let before = std::mem::replace(&mut partition.lives[broker.index()], beat.life);
         let has_restarted = before != beat.life && before > 0;
+        // Only one incarnation has a session at a time. This also rejects a late heartbeat of an earlier one.
+        if has_restarted && !partition.fenced.contains(broker) {
+            return turn.because(Why::RefuseRegistration { broker });
+        }
+        self.heard[broker.index()] = turn.now;
         if !partition.fenced.remove(broker) && before == beat.life {
             turn.because(Why::RenewSession { broker });
             return turn.send(broker, Metadata { partition });
         }
         turn.because(Why::Register { broker });
         // After an unclean stop, a broker may lack what it had.
-        let is_doubtful = has_restarted && turn.config.set.eligible && !beat.is_clean;
-        if is_doubtful || has_restarted && partition.leader() == Some(broker) {
-            partition.remove(broker, turn.config);
-        }
-        if is_doubtful {
+        if has_restarted && !beat.is_clean {
             partition.eligible.remove(broker);
         }
         partition.maybe_elect(turn, None);
@@ -168,14 +168,6 @@ impl Controller {
 
     /// Writes the next version of the partition, and tells all brokers.
     fn record(&mut self, turn: &mut Turn<'_>, mut partition: Partition) {
-        debug_assert!(
-            partition.isr.and(partition.eligible).is_empty(),
-            "a member of the ISR is also eligible"
-        );
-        debug_assert!(
-            partition.leader().is_none_or(|leader| partition.isr.contains(leader)),
-            "the leader is not in sync"
-        );
         partition.version += 1;
         turn.persist(
             &mut self.disk,

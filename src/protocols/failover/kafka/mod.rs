@@ -5,13 +5,14 @@
 //! the moment that it proposes it. Nothing is flushed for a write, so a power cut can take what was acknowledged.
 //!
 //! A follower that does not fetch leaves the ISR, as it does in a partition that is written to; in an idle one, Kafka
-//! keeps it. A follower that restarts within its session stays in the ISR, unless eligible leader replicas are on.
-//! The return to the preferred leader is left out.
+//! keeps it. A broker that restarts cannot register until its old session has ended, which removes it from the ISR
+//! unless it is the last member. The return to the preferred leader is left out.
 //!
 //! # References
 //!
 //! - Apache Kafka, *KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation*,
 //!   2017.
+//! - Apache Kafka, *KIP-903: Replicas with stale broker epoch should not be allowed to join the ISR*, 2023.
 //! - Apache Kafka, *KIP-966: Eligible Leader Replicas*, 2023.
 
 crate::model::translations!(crate::failover::kafka);
@@ -22,6 +23,7 @@ mod entry;
 mod picture;
 mod spec;
 
+use super::System;
 use super::config::{Config, Divergence, Shipping};
 use super::disk::Disk;
 use super::replica::turn_away;
@@ -69,6 +71,22 @@ impl Partition {
     fn leader(&self) -> Option<NodeId> {
         self.has_leader.then(|| self.epoch.node())
     }
+
+    /// Panics if the leader and the sets of brokers contradict each other.
+    fn invariants(&self, config: &Config<Set>) {
+        let Self { isr, eligible, fenced, .. } = *self;
+        assert!(isr.and(eligible).is_empty(), "a member of the ISR is also eligible");
+        assert!(
+            self.leader().is_none_or(|leader| isr.minus(fenced).contains(leader)),
+            "the leader is fenced or not in the ISR"
+        );
+        assert!(isr.and(fenced).is_empty() || isr.len() == 1, "a fenced broker is still in the ISR");
+        assert!(config.set.eligible || !isr.is_empty(), "the ISR has lost its last member");
+        assert!(
+            eligible.is_empty() || isr.len() < config.min_isr(),
+            "a broker is eligible while the high watermark can advance without it"
+        );
+    }
 }
 
 impl Config<Set> {
@@ -92,9 +110,16 @@ enum Node {
     Controller(Box<Controller>),
 }
 
-impl super::System for Kafka {
+impl System for Kafka {
     type Record = Record;
     type Set = Set;
+
+    fn invariants(&self, me: NodeId, config: &Config<Set>) {
+        match &self.0 {
+            Node::Broker(broker) => broker.invariants(me, config),
+            Node::Controller(controller) => controller.partition().invariants(config),
+        }
+    }
 }
 
 impl Protocol for Kafka {
@@ -136,6 +161,7 @@ impl Protocol for Kafka {
                 turn_away(turn, Command { request: id, op }, controller.partition().leader());
             }
         }
+        self.debug_check(turn);
     }
 
     fn leave(&mut self, turn: &mut Turn<'_>) {

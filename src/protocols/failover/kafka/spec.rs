@@ -190,6 +190,8 @@ reasons! {
         /// {me} refuses to elect {broker}, because either that broker is not registered or there is already a
         /// leader.
         RefuseElection { broker: NodeId } Notable "Kafka, KIP-460",
+        /// {me} refuses to register {broker} because another incarnation of that broker still has a session.
+        RefuseRegistration { broker: NodeId } Step "Kafka, KIP-631",
     }
 }
 

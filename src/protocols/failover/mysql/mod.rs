@@ -3,7 +3,7 @@
 //! The source waits until enough replicas have a transaction. Nothing records which ones, so the operator may promote
 //! one that lacks it. When the wait times out, the source acknowledges all the same, and waits for no replica until
 //! enough have caught up. A promoted replica starts without semi-synchronous replication. An old source that is told to
-//! follow keeps its extra transactions.
+//! follow keeps its extra transactions. A clean shutdown does not wait for the replicas.
 //!
 //! The operator's commands are timers that only run out by hand: `Promote`, and `Follow` for the latest source.
 //!
@@ -17,6 +17,7 @@ mod entry;
 mod picture;
 mod spec;
 
+use super::System;
 use super::config::{Config, Divergence, Shipping};
 use super::disk::{Disk, Write};
 use super::primary::Concern;
@@ -50,9 +51,23 @@ pub struct MySql {
     seeks_source: bool,
 }
 
-impl super::System for MySql {
+impl System for MySql {
     type Record = Record;
     type Set = Set;
+
+    fn invariants(&self, me: NodeId, config: &Config<Set>) {
+        self.replica.invariants(me, config);
+        match self.replica.primary() {
+            Some(source) => assert!(
+                self.waits(&config.set) || source.waits_from().is_none(),
+                "a commit waits although replication is asynchronous"
+            ),
+            None => {
+                assert!(self.replica.upstream().is_some(), "is neither a source nor a replica");
+                assert!(!self.has_fallen_back, "a replica has fallen back");
+            }
+        }
+    }
 }
 
 impl Protocol for MySql {
@@ -63,6 +78,7 @@ impl Protocol for MySql {
 
     const SPEC: &'static Spec = &SPEC;
     const RETRIES: bool = false;
+    const DRAINS: bool = false;
 
     fn configure(setup: &Setup<'_>) -> Config<Set> {
         let fetch = RETRY.min(Span(Set::of(setup.settings).timeout.0 / 10)).max(Span::ms(50));
@@ -99,6 +115,7 @@ impl Protocol for MySql {
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
         self.acknowledge(turn);
+        self.debug_check(turn);
     }
 
     fn layout(config: &Config<Set>) -> Layout {

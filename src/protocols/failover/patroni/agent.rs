@@ -25,6 +25,8 @@ pub(super) struct Member {
     check: Option<(LocalTime, NodeSet)>,
     /// The time until which it takes a primary without a lease for the leader.
     failsafe_until: LocalTime,
+    /// The revision at which it has requested the lease in this round of its loop.
+    requested: Option<u32>,
 }
 
 impl Member {
@@ -37,6 +39,7 @@ impl Member {
             renewed: LocalTime(0),
             check: None,
             failsafe_until: LocalTime(0),
+            requested: None,
         };
         member.cycle(turn);
         member
@@ -48,12 +51,23 @@ impl Member {
             Input::Timer(timer) => self.on_timer(turn, timer),
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
-        debug_assert!(
-            self.is_sync_key_true(),
-            "the database waits for a standby that the store does not name"
-        );
         let (among, waits) = self.synchronous.acknowledgers(turn.config);
         self.replica.answer(turn, Outcome::Done, |primary, write| !waits || primary.is_held(write, among));
+    }
+
+    /// Panics if its state contradicts the keys that it has read.
+    pub fn invariants(&self, me: NodeId, config: &Config<Set>) {
+        self.replica.invariants(me, config);
+        self.keys().invariants(config);
+        assert!(self.is_sync_key_true(), "the database waits for a standby that the store does not name");
+        assert!(
+            self.requested <= Some(self.keys().revision),
+            "has requested the lease at an unknown revision"
+        );
+        assert!(
+            self.replica.primary().is_none() || me == config.first || config.promotable().contains(me),
+            "was promoted despite `nofailover`"
+        );
     }
 
     pub const fn keys(&self) -> Keys {
@@ -103,6 +117,7 @@ impl Member {
             Timer::Loop => self.cycle(turn),
             Timer::Lease if self.replica.primary().is_some() => self.on_unrenewed(turn),
             Timer::Race if self.race.is_some() => self.finish_race(turn),
+            Timer::Promote if !turn.config.promotable().contains(turn.me) => turn.because(Why::NoFailover {}),
             Timer::Promote => {
                 turn.because(Why::AskForFailover {});
                 turn.tell(turn.config.controllers, Failover { epoch: self.keys().epoch });
@@ -129,6 +144,7 @@ impl Member {
     /// One round of the agent's loop.
     fn cycle(&mut self, turn: &mut Turn<'_>) {
         turn.because(Why::Cycle {});
+        self.requested = None;
         turn.set_timer(Timer::Loop, turn.config.set.loop_wait);
         match self.replica.primary() {
             Some(_) => self.renew(turn),
@@ -144,8 +160,13 @@ impl Member {
         );
     }
 
-    pub fn acquire(&self, turn: &mut Turn<'_>) {
+    /// Requests the lease, at most once per revision and round of its loop. The store replies to each request with a
+    /// view, so one request per view would multiply duplicated messages without limit.
+    pub fn acquire(&mut self, turn: &mut Turn<'_>) {
         let Keys { epoch, revision, .. } = self.keys();
+        if self.requested.replace(revision) == Some(revision) {
+            return turn.because(Why::AwaitLease {});
+        }
         turn.because(Why::AskForLease {});
         turn.tell(
             turn.config.controllers,

@@ -3,8 +3,10 @@
 use super::spec::{Commit, Mode};
 use super::{Patroni, SPEC, Set};
 use crate::catalogue::{About, Details, Listed, Problem, scenarios};
-use crate::failover::entry::{LOGS_AGREE, ONE_ACKNOWLEDGES, details, forced, goals, too_few, weights};
-use crate::model::{Arg, Protocol, Settings, Setup, Span, Text, Witness};
+use crate::failover::entry::{
+    LOGS_AGREE, ONE_ACKNOWLEDGES, details, forced, goals, mistaken_unit, too_few, weights,
+};
+use crate::model::{Arg, Heeds, Protocol, Settings, Setup, Span, Text, Witness};
 use crate::sim::{FaultKind, Intervention, Plan};
 
 impl Listed for Patroni {
@@ -42,6 +44,7 @@ impl Listed for Patroni {
         }),
         objection: Some(objection),
         per_write: &["synchronous_commit", "bytes", "cancel-after"],
+        heeds: Heeds::NONE.with_leader().with_priorities(),
         scenarios: scenarios!["postgresql-patroni/" in "../scenarios/postgresql-patroni/": "alone", "fence"],
         keywords: "PostgreSQL Postgres Patroni standby WAL synchronous_commit lease fencing failover lost write split brain \
                    GFS 备库 同步复制 故障转移 丢数据 脑裂",
@@ -100,5 +103,8 @@ fn objection(setup: &Setup<'_>) -> Option<Witness> {
              {retry} ms."
         ))
     };
-    too_few(setup).or_else(|| is_shortened.then(shortened)).or_else(|| weights(setup))
+    too_few(setup)
+        .or_else(|| mistaken_unit(&SPEC, setup, &["ttl", "loop_wait", "retry_timeout"]))
+        .or_else(|| is_shortened.then(shortened))
+        .or_else(|| weights(setup))
 }

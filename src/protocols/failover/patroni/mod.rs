@@ -4,6 +4,8 @@
 //! standbys compare positions and race for it. In the synchronous modes the store also names the standbys that may be
 //! promoted, and the agent changes that key and `synchronous_standby_names` in the order that keeps it true.
 //!
+//! A node's priority is its `failover_priority` tag, which breaks ties between equal positions. 0 means `nofailover`.
+//!
 //! There is one synchronous standby, `pg_rewind` is on, and there is no watchdog. A standby stops copying as soon as it
 //! sees no leader. Taking the lease and clearing the sync key are one step. `synchronous_commit = off` counts as
 //! `local`, and the `remote_` levels as `on`. A standby that restarts in failsafe mode waits for the store, whereas
@@ -23,6 +25,7 @@ mod spec;
 mod store;
 mod synchronous;
 
+use super::System;
 use super::config::{Config, Divergence, Shipping};
 use super::disk::Disk;
 use super::replica::turn_away;
@@ -72,6 +75,22 @@ impl Keys {
     fn leader(&self) -> Option<NodeId> {
         self.is_leased.then(|| self.epoch.node())
     }
+
+    /// Panics if the keys contradict each other or the settings.
+    fn invariants(&self, config: &Config<Set>) {
+        assert!(
+            self.standbys.minus(config.others(self.epoch.node())).is_empty(),
+            "the sync key lists a node that is not a standby"
+        );
+        assert!(
+            config.set.mode != Mode::Off || self.standbys.is_empty(),
+            "has a sync key in asynchronous mode"
+        );
+        assert!(
+            self.candidate.is_none() || self.candidate != self.leader(),
+            "the leader is the failover candidate"
+        );
+    }
 }
 
 impl Set {
@@ -102,9 +121,16 @@ enum Node {
     Store(Box<Store>),
 }
 
-impl super::System for Patroni {
+impl System for Patroni {
     type Record = Keys;
     type Set = Set;
+
+    fn invariants(&self, me: NodeId, config: &Config<Set>) {
+        match &self.0 {
+            Node::Member(member) => member.invariants(me, config),
+            Node::Store(store) => store.keys().invariants(config),
+        }
+    }
 }
 
 impl Protocol for Patroni {
@@ -157,6 +183,7 @@ impl Protocol for Patroni {
                 turn_away(turn, Command { request: id, op }, store.keys().leader());
             }
         }
+        self.debug_check(turn);
     }
 
     fn leave(&mut self, turn: &mut Turn<'_>) {

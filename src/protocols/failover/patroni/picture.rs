@@ -31,7 +31,7 @@ pub(super) fn card(node: &Patroni, config: &Config<Set>, card: &mut Card) {
             if config.set.mode != Mode::Off {
                 card.row(text!("sync"), keys.standbys.iter().map(Chip::of));
             }
-            card.barred = config.servers.minus(keys.rivals(config));
+            card.barred = config.servers.minus(keys.rivals(config).and(config.promotable()));
         }
     }
 }

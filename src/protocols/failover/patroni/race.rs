@@ -26,7 +26,9 @@ impl Member {
         let (keys, set, me) = (self.keys(), &turn.config.set, turn.me);
         self.replica.detach(turn);
         let rivals = keys.rivals(turn.config);
-        if keys.candidate == Some(me) {
+        if !turn.config.promotable().contains(me) {
+            turn.because(Why::NoFailover {});
+        } else if keys.candidate == Some(me) {
             self.acquire(turn);
         } else if !rivals.contains(me) || set.failsafe && !keys.members.contains(me) {
             turn.because(Why::NotInKey {});
@@ -78,7 +80,7 @@ impl Member {
     }
 
     pub fn finish_race(&mut self, turn: &mut Turn<'_>) {
-        let Some(Race { answers, .. }) = self.race.take() else { return };
+        let Some(Race { mut answers, .. }) = self.race.take() else { return };
         let (keys, mode, own) = (self.keys(), turn.config.set.mode, self.position(turn.config));
         if let Some(candidate) = keys.candidate.filter(|_| keys.is_leased) {
             if answers.is_empty() {
@@ -87,12 +89,17 @@ impl Member {
             }
             return self.release(turn);
         }
+        // Patroni ignores a `nofailover` member, even if it is ahead, and the priority of the former leader.
+        let priority = |node: NodeId| turn.config.priorities[node.index()];
+        answers.retain(|node, _| priority(*node) > 0);
+        let is_preferred = |node: NodeId| node != keys.epoch.node() && priority(node) > priority(turn.me);
         // In the synchronous modes, what only the old primary has was never acknowledged.
         let may_be_ahead = |node: NodeId| mode != Mode::Off && node == keys.epoch.node();
         let is_better = |(node, status): &(&NodeId, &Status)| {
             status.is_primary
                 || keys.candidate == Some(**node)
                 || status.position > own && !may_be_ahead(**node)
+                || status.position == own && is_preferred(**node)
         };
         // Any one standby may have acknowledged a write, so all others must have been compared.
         let compared = answers.values().filter(|status| status.position <= own).count();

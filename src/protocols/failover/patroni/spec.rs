@@ -264,6 +264,10 @@ reasons! {
         RecordStandbys { count: u32 } Notable "Patroni, dcs/etcd3.py",
         /// {me} records {candidate} as the failover candidate.
         NameCandidate { candidate: NodeId } Step "Patroni, dcs/etcd3.py",
+        /// {me} has already requested the lease and waits for the reply.
+        AwaitLease {} Routine "Patroni, ha.py",
+        /// {me} cannot be promoted because its priority is 0 (the nofailover tag).
+        NoFailover {} Step "Patroni, ha.py",
     }
 }
 

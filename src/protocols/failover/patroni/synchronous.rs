@@ -47,10 +47,17 @@ impl Member {
             return;
         };
         let streaming = primary.heard_within(set.wal_sender_timeout, turn.now).and(keys.members);
-        let best = streaming
+        // A `nofailover` member becomes synchronous only if no other standby is streaming.
+        let promotable = streaming.and(turn.config.promotable());
+        let candidates = if promotable.is_empty() { streaming } else { promotable };
+        let best = candidates
             .iter()
             .max_by_key(|node| (names.contains(*node), primary.progress[node].matched, Reverse(*node)));
-        let wanted = if set.mode == Mode::Quorum { streaming } else { best.into_iter().collect() };
+        let wanted = if set.mode == Mode::Quorum && !promotable.is_empty() {
+            promotable
+        } else {
+            best.into_iter().collect()
+        };
         let key = if wanted == names {
             let have_caught_up = !primary.holders(since).and(names).is_empty();
             (keys.standbys != names && have_caught_up).then_some(names)

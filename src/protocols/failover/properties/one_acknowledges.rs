@@ -6,11 +6,12 @@ use crate::model::{Ballot, Index, NodeId, NodeSet, PropertyWord, Term, Witness};
 use crate::sim::{Nodes, Step};
 
 /// Once a primary has acknowledged a write, no primary of an earlier epoch takes a write and acknowledges it. One that
-/// it took before may still be acknowledged, when the news of its copies is late.
+/// it took before may still be acknowledged, when the news of its copies is late. A promotion no longer counts once it
+/// is undone, that is, when the promoted node replicates from an earlier primary again.
 #[derive(Clone, Debug, Hash, Default)]
 pub(super) struct OneAcknowledges {
-    /// The latest epoch in which a write was acknowledged.
-    latest: Term,
+    /// The epochs in which a write was acknowledged, in ascending order, except those that were undone.
+    epochs: Vec<Term>,
     /// Each epoch that was led when a later one first acknowledged, with the end of its log then.
     ends: Vec<(Term, Index)>,
 }
@@ -23,6 +24,24 @@ static WORD: PropertyWord = PropertyWord {
     ),
 };
 
+impl OneAcknowledges {
+    fn latest(&self) -> Term {
+        self.epochs.last().copied().unwrap_or_default()
+    }
+
+    /// Forgets a node's promotion if it has been undone.
+    fn forget_undone(&mut self, nodes: &dyn Nodes, node: NodeId) {
+        let seen = nodes.inspect(node);
+        let is_own = |epoch: u32| Ballot::from_bits(epoch).node() == node;
+        let upstream = seen.upstream.filter(|_| is_own(seen.epoch)).map(|primary| nodes.inspect(primary));
+        if let Some(primary) = upstream.filter(|primary| primary.leads) {
+            self.epochs.retain(|epoch| !is_own(epoch.0) || epoch.0 < primary.epoch);
+            let latest = self.latest();
+            self.ends.retain(|(epoch, _)| *epoch < latest);
+        }
+    }
+}
+
 impl Property for OneAcknowledges {
     fn word(&self) -> &'static PropertyWord {
         &WORD
@@ -34,8 +53,8 @@ impl Property for OneAcknowledges {
             self.ends.retain(|(epoch, _)| Ballot::from_bits(epoch.0).node() != step.node);
         }
         for (index, entry) in step.decided {
-            if entry.term > self.latest {
-                self.latest = entry.term;
+            if entry.term > self.latest() {
+                self.epochs.push(entry.term);
                 for node in NodeId::all(nodes.count()) {
                     let seen = nodes.inspect(node);
                     let (epoch, has_led) = (Term(seen.epoch), Ballot::from_bits(seen.epoch).node() == node);
@@ -46,8 +65,8 @@ impl Property for OneAcknowledges {
             }
             let own = Term(nodes.inspect(step.node).epoch).max(entry.term);
             let is_old = |(epoch, end): &(Term, Index)| *epoch == own && index <= end;
-            let successor = Ballot::from_bits(self.latest.0).node();
-            if own < self.latest && successor != step.node && !self.ends.iter().any(is_old) {
+            let successor = Ballot::from_bits(self.latest().0).node();
+            if own < self.latest() && successor != step.node && !self.ends.iter().any(is_old) {
                 return Some(Witness {
                     args: vec![
                         ("old", step.node.into()),
@@ -62,6 +81,7 @@ impl Property for OneAcknowledges {
                 });
             }
         }
+        self.forget_undone(nodes, step.node);
         None
     }
 }

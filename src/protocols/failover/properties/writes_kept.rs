@@ -2,7 +2,7 @@
 
 use crate::check::Property;
 use crate::failover::entry::WRITES_KEPT;
-use crate::model::{Arg, Entry, Index, NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, Ballot, Entry, Index, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
 /// The latest primary has every write that was acknowledged in its epoch or an earlier one, and some node always has it.
@@ -26,6 +26,14 @@ fn holders(nodes: &dyn Nodes, write: &(Index, Entry)) -> NodeSet {
     NodeId::all(nodes.count()).filter(|node| holds(nodes, *node, write)).collect()
 }
 
+/// Whether the controllers, which have no logs, all recognise other primaries that are running and have a write.
+fn is_kept_elsewhere(nodes: &dyn Nodes, write: &(Index, Entry)) -> bool {
+    let controllers = nodes.up().iter().map(|node| nodes.inspect(node)).filter(|seen| seen.log.is_none());
+    let primaries: NodeSet = controllers.map(|seen| Ballot::from_bits(seen.epoch).node()).collect();
+    let keeps = |node| nodes.up().contains(node) && nodes.inspect(node).leads && holds(nodes, node, write);
+    !primaries.is_empty() && primaries.iter().all(keeps)
+}
+
 impl WritesKept {
     fn lost_at(&self, nodes: &dyn Nodes, node: NodeId) -> Option<Witness> {
         let seen = nodes.inspect(node);
@@ -35,7 +43,12 @@ impl WritesKept {
             let mut others = NodeId::all(nodes.count()).map(|other| nodes.inspect(other));
             others.any(|other| other.leads && other.epoch > seen.epoch)
         };
-        let must_hold = |write: &(Index, Entry)| seen.leads && seen.epoch >= write.1.term.0 && !is_replaced();
+        let must_hold = |write: &(Index, Entry)| {
+            seen.leads
+                && seen.epoch >= write.1.term.0
+                && !is_replaced()
+                && !(seen.is_provisional && is_kept_elsewhere(nodes, write))
+        };
         let is_lost = |write: &&(Index, Entry)| {
             !holds(nodes, node, write) && (must_hold(write) || holders(nodes, write).is_empty())
         };

@@ -2,7 +2,9 @@
 
 use super::{Redis, SPEC, Set};
 use crate::catalogue::{About, Details, Listed, Problem, Unpromised, scenarios};
-use crate::failover::entry::{ONE_ACKNOWLEDGES, WRITES_KEPT, details, goals, too_many, weights};
+use crate::failover::entry::{
+    ONE_ACKNOWLEDGES, WRITES_KEPT, details, goals, mistaken_unit, too_many, weights,
+};
 use crate::model::{Heeds, Protocol, Setup, Span, Witness};
 
 impl Listed for Redis {
@@ -67,5 +69,8 @@ fn objection(setup: &Setup<'_>) -> Option<Witness> {
             too_many("min-replicas-to-write", set.min_replicas, replicas, text!("every write is rejected"))
         })
         .or_else(|| too_many("wait", wait, replicas, text!("WAIT never succeeds")))
+        .or_else(|| {
+            mistaken_unit(&SPEC, setup, &["min-replicas-max-lag", "repl-timeout", "repl-ping-replica-period"])
+        })
         .or_else(|| weights(setup))
 }

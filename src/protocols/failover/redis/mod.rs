@@ -20,6 +20,7 @@ mod sentinel;
 mod server;
 mod spec;
 
+use super::System;
 use super::config::{Config, Divergence, Shipping};
 use super::disk::Disk;
 use super::replica::{Replica, turn_away};
@@ -33,7 +34,7 @@ use spec::{Message, Office, SPEC, Set, Timer};
 
 type Turn<'a> = model::Turn<'a, Redis>;
 
-/// What a sentinel keeps on disk.
+/// What a node keeps on disk besides a log. Only the last field applies to a server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Record {
     /// The latest epoch that it has heard of.
@@ -42,6 +43,8 @@ pub struct Record {
     vote: Ballot,
     /// The primary, with the epoch of its promotion.
     config: Ballot,
+    /// The epoch in which an operator last promoted this server.
+    manual_promotion: Ballot,
 }
 
 /// A node.
@@ -61,9 +64,22 @@ impl Set {
     }
 }
 
-impl super::System for Redis {
+impl System for Redis {
     type Record = Record;
     type Set = Set;
+
+    fn invariants(&self, me: NodeId, config: &Config<Set>) {
+        match &self.0 {
+            Node::Server(server) => {
+                server.invariants(me, config);
+                assert!(
+                    server.primary().is_some() || server.upstream().is_some(),
+                    "is neither a primary nor a replica"
+                );
+            }
+            Node::Sentinel(sentinel) => sentinel.invariants(me, config),
+        }
+    }
 }
 
 impl Protocol for Redis {
@@ -110,6 +126,7 @@ impl Protocol for Redis {
                 turn_away(turn, Command { request: id, op }, Some(sentinel.config().node()));
             }
         }
+        self.debug_check(turn);
     }
 
     fn leave(&mut self, turn: &mut Turn<'_>) {
@@ -139,7 +156,10 @@ impl Protocol for Redis {
 
     fn inspect(&self) -> Inspection<'_> {
         match &self.0 {
-            Node::Server(server) => server.inspect(Office::Primary as u8, Office::Replica as u8),
+            Node::Server(server) => Inspection {
+                is_provisional: server.disk.record.manual_promotion == server.epoch(),
+                ..server.inspect(Office::Primary as u8, Office::Replica as u8)
+            },
             Node::Sentinel(sentinel) => Inspection {
                 role: Office::Sentinel as u8,
                 epoch: sentinel.config().bits(),

@@ -60,7 +60,7 @@ impl Sentinel {
     pub fn boot(mut disk: Disk<Record>, turn: &mut Turn<'_>) -> Self {
         turn.because(Shared::Start { last: Index(0) });
         if disk.record.current == 0 {
-            let first = Record { current: 1, vote: Ballot::ZERO, config: Ballot::new(1, turn.config.first) };
+            let first = Record { current: 1, config: Ballot::new(1, turn.config.first), ..Record::default() };
             turn.persist(&mut disk, Write::Record(first));
         }
         turn.set_timer(Timer::Tick, SpanRange { least: Span(1), most: turn.config.set.beats(1) });
@@ -83,6 +83,26 @@ impl Sentinel {
             10 * config.set.down_after.0 + self.watch.down_since.map_or(0, |since| (now - since).0);
         config.priorities[replica.index()] == 0
             || self.watch.servers.get(&replica).is_some_and(|seen| seen.info.down_for.0 > tolerated)
+    }
+
+    /// Panics if its epochs or its failover are inconsistent.
+    pub fn invariants(&self, me: NodeId, config: &Config<Set>) {
+        let Record { current, vote, config: primary, .. } = self.disk.record;
+        assert!(vote.round().max(primary.round()) <= current, "knows an epoch after its current one");
+        assert!(config.servers.contains(primary.node()), "monitors a node that is not a server");
+        let Some(failover) = self.watch.failover else { return };
+        assert!(self.watch.attempted.is_some(), "a failover has no timeout");
+        match failover {
+            Failover::Electing { epoch, votes } => {
+                assert!(votes.contains(me) && epoch <= vote.round(), "is a candidate without its own vote");
+                assert!(votes.minus(config.controllers).is_empty(), "counts the vote of a server");
+            }
+            Failover::Promoting(next) => {
+                assert!(next.round() > primary.round(), "promotes a replica in an old epoch");
+                let replicas = config.promotable().and(config.others(primary.node()));
+                assert!(replicas.contains(next.node()), "promotes a server that is not eligible");
+            }
+        }
     }
 
     pub fn on_timer(&mut self, turn: &mut Turn<'_>, timer: Timer) {

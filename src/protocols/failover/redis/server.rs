@@ -2,7 +2,7 @@
 
 use super::spec::{Info, Message, ReplicaOf, Set, Timer, Why};
 use super::{Record, Redis, Turn};
-use crate::failover::disk::Disk;
+use crate::failover::disk::{Disk, Write};
 use crate::failover::primary::Concern;
 use crate::failover::replica::{Replica, Role};
 use crate::failover::shipping::{self, Shared};
@@ -42,7 +42,12 @@ pub(super) fn step(server: &mut Server, turn: &mut Turn<'_>, input: Input<Redis>
         Input::Timer(Timer::Save) => on_save(server, turn),
         Input::Timer(Timer::Promote) if server.primary().is_none() => {
             turn.because(Why::PromotedByHand {});
-            server.become_primary(turn, server.next_epoch(turn.me, 0));
+            let epoch = server.next_epoch(turn.me, 0);
+            turn.persist(
+                &mut server.disk,
+                Write::Record(Record { manual_promotion: epoch, ..Record::default() }),
+            );
+            server.become_primary(turn, epoch);
         }
         Input::Timer(Timer::Promote | Timer::Tick) => turn.because(Shared::IgnoredTimer {}),
         Input::Request { id, op } => on_request(server, turn, Command { request: id, op }),

@@ -374,6 +374,8 @@ pub(in crate::scenario) struct Readers {
     client: Reader<(crate::sim::ClientPlan, crate::scenario::vocabulary::ClientNames)>,
     settings: Reader<crate::model::Settings>,
     flaws: Reader<crate::model::Settings>,
+    /// Parses a time with a unit.
+    pub with_unit: fn(&str) -> Option<f64>,
     /// Reads a distribution.
     pub law: Reader<crate::sim::Delay>,
     /// Adds the quorums without arbiters to a rule.
@@ -403,6 +405,7 @@ impl Functions for Readers {
         client: |place, run| ClientForm.read(place, run),
         settings: |place, run| SettingsForm.read(place, run),
         flaws: |place, run| Flaws.read(place, run),
+        with_unit: super::duration::with_unit,
         law: super::law::read_any,
         without_arbiters: crate::scenario::sites::without_arbiters,
         written: Value::to_string,

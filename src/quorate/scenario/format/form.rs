@@ -269,11 +269,14 @@ forms! {
         schema(run) => Decimal(0.0, 1.0).schema(run);
     }
 
-    /// A length of time, in ms.
+    /// A length of time, in ms or with a unit.
     pub(in crate::scenario) struct Length(least: Span, most: Span): Span {
         read(place, _) => place.span(least, most);
         write(span, _) => Json::ms(*span);
-        schema(run) => Decimal(least.as_ms(), most.as_ms()).schema(run);
+        schema(run) => schema::with(
+            Decimal(least.as_ms(), most.as_ms()).schema(run),
+            json!({ "type": ["number", "string"], "pattern": super::duration::PATTERN }),
+        );
     }
 
     /// A length of time in ms that is kept as a number of µs.

@@ -112,7 +112,7 @@ pub(super) fn read_any(place: &Place<'_>, run: &Scenario) -> Result<Delay, Refus
 
 /// Reads a constant, or one of these distributions.
 fn read_one_of(laws: &[&str], place: &Place<'_>, run: &Scenario) -> Result<Delay, Refusal> {
-    if place.is(Value::is_number) {
+    if place.ms().is_some() {
         return DELAY.read(place, run).map(Delay::Constant);
     }
     if !place.is(Value::is_object) {

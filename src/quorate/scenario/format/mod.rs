@@ -6,6 +6,7 @@ mod declare;
 pub(super) mod client;
 pub(super) mod conditions;
 pub(super) mod document;
+pub(super) mod duration;
 pub(super) mod fault;
 pub(super) mod fence;
 pub(super) mod form;

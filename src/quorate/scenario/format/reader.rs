@@ -158,9 +158,9 @@ impl<'a> Place<'a> {
         self.whole(least.into(), most.into()).map(|number| number as u32)
     }
 
-    /// Reads a length of time or a moment, given in ms, exact to the µs.
+    /// Reads a length of time or a moment, given in ms or with a unit, exact to the µs.
     pub(crate) fn span(&self, least: Span, most: Span) -> Result<Span, Refusal> {
-        self.number()
+        self.ms()
             .filter(|ms| (least.as_ms()..=most.as_ms()).contains(ms))
             .map(|ms| Span((ms * 1e3).round() as u64))
             .ok_or_else(|| {
@@ -174,7 +174,7 @@ impl<'a> Place<'a> {
         if self.is(Value::is_array) {
             return self.ends(least, most);
         }
-        if self.number().is_some() {
+        if self.ms().is_some() {
             return self.span(least, most).map(SpanRange::exactly);
         }
         let (least, most) = (ms_text(least), ms_text(most));
@@ -271,6 +271,11 @@ impl<'a> Place<'a> {
             }
         }
         Ok(set)
+    }
+
+    /// The value in milliseconds, if it is a time.
+    pub(super) fn ms(&self) -> Option<f64> {
+        self.value.and_then(super::duration::as_ms)
     }
 
     /// The value as a finite number.

@@ -1,0 +1,98 @@
+//! The invariants of the four systems: they detect damage, and hold with duplicates, restarts and lost disks.
+
+use super::replica::{Replica, Role};
+use super::{Kafka, MySql, Patroni, Redis, System};
+use crate::catalogue;
+use crate::model::{Index, NodeId, PROMOTE, SettingKind, SettingValue, Settings, Span, Time};
+use crate::quorum::Rule;
+use crate::rig::invariants::complaint;
+use crate::rig::{Chance, Rig, registered, s};
+use crate::sim::{ClientPlan, Delay, FaultKind, Intervention, Plan, Progress, storm};
+
+/// Timeouts that are 100 times shorter than the defaults, with random switches and choices.
+fn random_settings<P: System>(chance: &mut Chance) -> Settings {
+    let mut settings = Settings::defaults(P::SPEC.settings);
+    for setting in P::SPEC.settings {
+        let value = match setting.kind {
+            SettingKind::Span { default, .. } => SettingValue::Span(Span(default.0 / 100)),
+            SettingKind::Switch { .. } => SettingValue::Switch(chance.below(2) == 0),
+            SettingKind::Choice { options, .. } => SettingValue::Choice(chance.below(options.len()) as u8),
+            SettingKind::Number { default, .. } => SettingValue::Number(default + chance.below(2) as u32),
+            SettingKind::Range { .. } | SettingKind::Links => continue,
+        };
+        settings.set(setting.id, value);
+    }
+    P::SPEC.flaws.iter().for_each(|flaw| settings.set_flaw(flaw.id, chance.below(4) == 0));
+    settings
+}
+
+/// Runs random fault schedules in which any node may lose its disk. The nodes check their invariants in every step.
+fn run_storms<P: System>(nodes: usize) {
+    let (end, mut answered) = (Time::ms(3_000), 0);
+    for seed in 0..100 {
+        let mut chance = Chance(seed);
+        let rule = Rule::new(&vec![1; nodes], &[]);
+        let mut topology = rule.topology().clone();
+        topology.priorities = vec![1, chance.below(3) as u16, chance.below(3) as u16];
+        let mut plan = Plan::calm(rule.with_topology(topology), seed);
+        (plan.network.fifo, plan.network.duplicate_ppm) = (false, 200_000);
+        (plan.network.delay, plan.disk) = (Delay::Exponential { mean: 8_000.0 }, Delay::Constant(1_000));
+        plan.clients = vec![ClientPlan::default()];
+        plan.faults = storm(seed, nodes, 12, Time::ms(100), end);
+        for fault in &mut plan.faults {
+            if let FaultKind::Crash { amnesia, .. } = &mut fault.kind {
+                *amnesia = chance.below(2) == 0;
+            }
+        }
+        let (node, at) = (NodeId::at(chance.below(3)), Time::ms(chance.below(3_000) as u64));
+        plan.interventions.extend(P::SPEC.timer(PROMOTE).map(|timer| Intervention::Timeout {
+            node,
+            timer,
+            at,
+        }));
+        let mut run = catalogue::open(registered::<P>(), plan, &random_settings::<P>(&mut chance), end);
+        while run.advance(10_000) == Progress::Running {}
+        assert_eq!(run.computed(), end, "seed {seed} reaches the event limit");
+        answered += run.history().operations().iter().filter(|one| one.returned.is_some()).count();
+    }
+    assert!(answered > 100, "only {answered} replies");
+}
+
+#[test]
+fn the_invariants_of_redis_hold_in_storms() {
+    run_storms::<Redis>(7);
+}
+
+#[test]
+fn the_invariants_of_mysql_hold_in_storms() {
+    run_storms::<MySql>(3);
+}
+
+#[test]
+fn the_invariants_of_patroni_hold_in_storms() {
+    run_storms::<Patroni>(4);
+}
+
+#[test]
+fn the_invariants_of_kafka_hold_in_storms() {
+    run_storms::<Kafka>(4);
+}
+
+#[test]
+fn the_invariants_of_a_server_detect_damage() {
+    let rig = Rig::<MySql>::majority(2);
+    let check = |damage: fn(&mut Replica<<MySql as System>::Record>)| {
+        let role = Role::Follower(super::follower::Follower::default());
+        let mut server = Replica { disk: rig.disk(s(2)).clone(), role, incarnation: 0 };
+        damage(&mut server);
+        complaint(|| server.invariants(s(2), rig.config())).unwrap_or_default()
+    };
+    assert_eq!(check(|_| {}), "");
+    assert_eq!(check(|server| server.disk.flushed = Index(1)), "has flushed beyond the end of its log");
+    assert_eq!(check(|server| server.disk.link.primary = Some(s(2))), "follows no other server");
+    assert_eq!(check(|server| server.incarnation = u64::MAX), "uses a connection of an earlier incarnation");
+    assert_eq!(
+        check(|server| server.role = Role::Primary(super::primary::Primary::default())),
+        "leads in another server's epoch"
+    );
+}
