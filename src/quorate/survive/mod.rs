@@ -39,6 +39,7 @@ pub(crate) use links::from_link;
 #[cfg(feature = "cli")]
 pub(crate) use links::{FAMILY, named};
 pub use links::{from_address, from_json};
+pub use model::analysis::Assumption;
 pub use model::{
     Answer, Attribute, Cluster, Latency, Loss, Member, NAME_MAX, NODES_MAX, OptionKind, OptionWord, Outcome,
     RACKS_MAX, SITES_MAX, STEPS_MAX, Step, System,

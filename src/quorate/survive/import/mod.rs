@@ -24,7 +24,7 @@ pub(super) mod tests;
 
 use crate::scenario::{Fenced, Refusal, Words, words};
 use crate::survive::input::source::whole;
-use crate::survive::input::{Format, Sign, changes, json, settings, source};
+use crate::survive::input::{Format, Report, Sign, changes, json, settings, source};
 use crate::survive::model::{Cluster, System};
 use serde::de::IgnoredAny;
 
@@ -75,9 +75,11 @@ pub fn import(text: &str) -> Result<Imported, Refusal> {
         return Err(whole(words!("at most {most} KB", most), words!("{kb} KB", kb)));
     }
     let plain = source::plain(text);
-    let mut notes = Vec::new();
+    let mut report = Report::default();
     let is_document = format.rank == DOCUMENT.rank;
-    let cluster = (format.read)(if is_document { text } else { &plain }, &mut notes)?;
+    let mut cluster = (format.read)(if is_document { text } else { &plain }, &mut report)?;
+    cluster.assumptions.extend(report.assumptions);
+    let mut notes = report.notes;
     cluster.check()?;
     if plain.len() <= FILE_MAX && serde_json::from_str::<IgnoredAny>(&plain).is_err() {
         notes.extend(changes::note(&plain, cluster.system.descriptor().changes).filter(|_| !is_document));

@@ -6,10 +6,13 @@ pub(super) mod changes;
 pub(super) mod json;
 pub(super) mod lists;
 pub(super) mod names;
+mod report;
 pub(super) mod settings;
 pub(super) mod source;
 
-use crate::scenario::{Refusal, Words};
+pub(super) use report::Report;
+
+use crate::scenario::Refusal;
 use crate::survive::model::Cluster;
 
 /// How a format is recognised.
@@ -21,7 +24,7 @@ pub(super) enum Sign {
     Object { key: &'static str, test: fn(&str, &[String]) -> bool },
 }
 
-type Reader = fn(&str, &mut Vec<Words>) -> Result<Cluster, Refusal>;
+type Reader = fn(&str, &mut Report) -> Result<Cluster, Refusal>;
 
 /// A configuration file or command output.
 pub(super) struct Format {

@@ -45,6 +45,8 @@ impl Cluster {
         }
         self.check_names()?;
         self.nodes.iter().enumerate().try_for_each(|(index, node)| self.check_node(index, node))?;
+        self.check_hosts()?;
+        self.check_assumptions()?;
         self.check_latencies()?;
         self.check_option_names()?;
         if self.nodes.iter().all(|node| node.weight() == 0) {
@@ -115,6 +117,10 @@ impl Cluster {
         lacks(Attribute::Priority, "priority", (node.priority != 1.0).then(|| json!(node.priority)))?;
         lacks(Attribute::Group, "group", node.group.map(Value::from))?;
         lacks(Attribute::Rack, "rack", (!node.rack.is_empty()).then(|| json!(node.rack)))?;
+        lacks(Attribute::Host, "host", (!node.host.is_empty()).then(|| json!(node.host)))?;
+        lacks(Attribute::Sync, "sync", node.sync.then_some(Value::Bool(true)))?;
+        lacks(Attribute::NoSync, "nosync", node.nosync.then_some(Value::Bool(true)))?;
+        lacks(Attribute::Lag, "lag", (node.lag > 0).then(|| json!(node.lag)))?;
         let most = self.system.votes_max();
         if node.votes > most {
             let expected = words!("a whole number from 0 to {most}", most);
@@ -161,7 +167,7 @@ impl Cluster {
     }
 }
 
-fn check_name(name: &str, path: impl FnOnce() -> String) -> Result<(), Refusal> {
+pub(super) fn check_name(name: &str, path: impl FnOnce() -> String) -> Result<(), Refusal> {
     // The marks that reverse the direction of a line would let a name disguise the verdict beside it.
     let is_hidden =
         |c: char| c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');

@@ -32,9 +32,9 @@ pub enum System {
     Redis,
     /// MySQL with asynchronous or semi-synchronous replication.
     MySql,
-    /// PostgreSQL with Patroni. One arbiter stands for the store.
+    /// PostgreSQL with Patroni. The arbiters are the members of its configuration store.
     Patroni,
-    /// One partition of Kafka. One arbiter stands for the controllers.
+    /// Kafka. The arbiters are its controllers.
     Kafka,
 }
 
@@ -54,7 +54,7 @@ pub struct Member {
     pub learner: bool,
     /// Whether it runs. In some systems, such as etcd, a voter that was added and never started counts all the same.
     pub started: bool,
-    /// The priority in MongoDB and Redis: the highest is preferred, and a member with 0 never becomes primary.
+    /// The priority as a candidate: the highest is preferred, and a member with 0 never becomes primary.
     pub priority: f64,
     /// ZooKeeper's group.
     pub group: Option<u64>,
@@ -62,6 +62,15 @@ pub struct Member {
     pub rack: String,
     /// corosync's node id; by default its number in the list, from 1.
     pub id: Option<u64>,
+    /// The machine that it shares with other nodes: a name that they all use, or the name of one of them. Empty if the
+    /// node has its own machine.
+    pub host: String,
+    /// Whether it is currently a synchronous standby.
+    pub sync: bool,
+    /// Whether it always replicates asynchronously, so that it never acknowledges a commit.
+    pub nosync: bool,
+    /// Its replication lag, in bytes.
+    pub lag: u64,
 }
 
 /// The time that a message takes between two sites. It changes runs, and not the table.
@@ -90,6 +99,9 @@ pub struct Cluster {
     pub latencies: Vec<Latency>,
     /// The system's own settings, under their own names.
     pub options: Map<String, Value>,
+    /// The IDs of facts that are assumed rather than known. A result that one of them could change is
+    /// [`Answer::Depends`](super::Answer::Depends).
+    pub assumptions: Vec<String>,
 }
 
 impl Member {
@@ -107,6 +119,10 @@ impl Member {
             group: None,
             rack: String::new(),
             id: None,
+            host: String::new(),
+            sync: false,
+            nosync: false,
+            lag: 0,
         }
     }
 }
@@ -122,6 +138,7 @@ impl Cluster {
             sites: Vec::new(),
             latencies: Vec::new(),
             options: Map::new(),
+            assumptions: Vec::new(),
         }
     }
 }

@@ -1,14 +1,17 @@
 //! Reads and writes the document that describes a cluster.
 
+use super::facts::ASSUMPTIONS_MAX;
 use super::{Cluster, Latency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
 use crate::model::Span;
 use crate::quorum::Stake;
 use crate::scenario::{Fields, Place, Refusal, TITLE_MAX, parse, version, words};
 use serde_json::{Map, Value, json};
 
-const FIELDS: &[&str] = &["title", "system", "nodes", "sites", "latencies", "options", "version", "$schema"];
+const FIELDS: &[&str] =
+    &["title", "system", "nodes", "sites", "latencies", "options", "assumptions", "version", "$schema"];
 const NODE_FIELDS: &[&str] = &[
     "name", "site", "votes", "arbiter", "learner", "observer", "started", "priority", "group", "rack", "id",
+    "host", "sync", "nosync", "lag",
 ];
 pub(in crate::survive) const DELAY_MAX: Span = Span::ms(10_000);
 /// MongoDB's own limit.
@@ -46,6 +49,10 @@ impl Cluster {
         if let Some(place) = fields.get("options") {
             cluster.options = options(&place, cluster.system)?;
         }
+        for id in fields.get("assumptions").map_or(Ok(Vec::new()), |list| list.items(0, ASSUMPTIONS_MAX))? {
+            cluster.assumptions.push(id.text(2 * NAME_MAX)?.to_owned());
+        }
+        cluster.share_sites();
         cluster.check().map(|()| cluster)
     }
 
@@ -75,6 +82,9 @@ impl Cluster {
         }
         if !self.options.is_empty() {
             document["options"] = self.options.clone().into();
+        }
+        if !self.assumptions.is_empty() {
+            document["assumptions"] = json!(self.assumptions);
         }
         document
     }
@@ -115,6 +125,10 @@ impl Cluster {
             ("group", node.group.map(|group| Stake::from(group).to_json())),
             ("rack", (!node.rack.is_empty()).then(|| json!(node.rack))),
             ("id", node.id.map(|id| Stake::from(id).to_json())),
+            ("host", (!node.host.is_empty()).then(|| json!(node.host))),
+            ("sync", node.sync.then_some(Value::Bool(true))),
+            ("nosync", node.nosync.then_some(Value::Bool(true))),
+            ("lag", (node.lag > 0).then(|| Stake::from(node.lag).to_json())),
         ];
         Value::Object(
             fields.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect(),
@@ -164,6 +178,10 @@ fn member(fields: &Fields<'_>, sites: &mut Vec<String>, are_listed: bool) -> Res
     node.group = id("group")?.map(|group| group as u64);
     node.id = id("id")?.map(|id| id as u64);
     node.rack = fields.get("rack").map_or(Ok(""), |place| place.text(NAME_MAX))?.to_owned();
+    node.host = fields.get("host").map_or(Ok(""), |place| place.text(NAME_MAX))?.to_owned();
+    node.sync = flag("sync")?.unwrap_or(false);
+    node.nosync = flag("nosync")?.unwrap_or(false);
+    node.lag = id("lag")?.unwrap_or(0) as u64;
     Ok(node)
 }
 

@@ -3,7 +3,6 @@
 //! A write is taken to be only on those nodes that must hold it before it is acknowledged. A cluster that stops loses
 //! nothing by itself; there the answer depends on whether an operator forces a survivor.
 
-use super::damage::Damage;
 use super::finding::Verdict;
 use super::profile::Service;
 use super::rule::Rule;
@@ -11,20 +10,17 @@ use super::{Answer, Cluster, Step, phrases};
 use crate::scenario::{Words, words};
 use serde_json::Value;
 
-/// Settings that keep more writes, and what they gain and cost.
+/// Settings that protect acknowledged writes. The table is recomputed to find what they fix and what they make worse.
 pub(in crate::survive) struct Remedy {
     pub options: Vec<(&'static str, Value)>,
+    /// How the settings work, in whole sentences.
     pub effect: Words,
 }
 
 impl Remedy {
-    /// Settings with which the cluster never goes on without an acknowledged write.
+    /// Settings that make writes wait for replication.
     pub fn waiting(options: Vec<(&'static str, Value)>) -> Self {
-        let effect = words!(
-            "the cluster does not go on without an acknowledged write, at the price that a write \
-                 waits for more copies"
-        );
-        Self { options, effect }
+        Self { options, effect: words!("Each write then waits for more copies.") }
     }
 }
 
@@ -54,42 +50,66 @@ impl Durability {
     }
 
     fn in_last(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
-        let (verdict, none) = (rule.judge(steps).verdict, Words::default());
-        let (loses, verdict, why) = if let Some(holders) = rule.sole_holders(steps) {
-            let names = holders.iter().map(|node| phrases::name(&cluster.nodes[*node].name));
-            let names = phrases::all_of(names.collect());
-            let mut why = words!(
-                "A write is acknowledged when only {names} may have it, and the cluster goes on without \
-                 it.",
-                names
-            );
-            if let Some(window) = rule.window(steps) {
-                why = phrases::then(why, window);
+        let (none, recovery) = (Words::default(), cluster.system.profile().recovery);
+        let (loses, verdict, why) = match Risk::of(cluster, rule, steps) {
+            Risk::Loss => {
+                let holders = rule.sole_holders(steps).unwrap_or_default();
+                let names = phrases::all_of(
+                    holders.iter().map(|node| phrases::name(&cluster.nodes[*node].name)).collect(),
+                );
+                let why = words!(
+                    "An acknowledged write may exist only on {names}, and the cluster continues without it.",
+                    names
+                );
+                (
+                    Answer::Yes,
+                    words!("can lose acknowledged writes"),
+                    phrases::then(why, rule.window(steps).unwrap_or_default()),
+                )
             }
-            (Answer::Yes, words!("can lose acknowledged writes"), why)
-        } else if cluster.system.service() == Service::Quorum && verdict == Verdict::BothSides {
-            (Answer::Depends, words!("can lose data without fencing"), none)
-        } else if cluster.system.service() == Service::Quorum {
-            (Answer::NotApplicable, none.clone(), none)
-        } else if !has_copy(cluster, steps) {
-            let why = if rule.needs_manual_restart() { (cluster.system.profile().recovery)() } else { none };
-            (Answer::Depends, words!("loses all unless a disk returns"), why)
-        } else if needs_forcing(rule, steps) {
-            (Answer::Depends, rule.data_at_risk(), (cluster.system.profile().recovery)())
-        } else {
-            (Answer::No, rule.data_kept(), none)
+            Risk::Unfenced => (Answer::Depends, words!("can lose data without fencing"), none),
+            Risk::NoCopy => (
+                Answer::Depends,
+                words!("loses all data unless a disk is recovered"),
+                if rule.needs_manual_restart() { recovery() } else { none },
+            ),
+            Risk::IfForced => (Answer::Depends, rule.data_at_risk(), recovery()),
+            Risk::Safe => (Answer::No, rule.data_kept(), none),
+            Risk::NoData => (Answer::NotApplicable, none.clone(), none),
         };
         Self { loses, verdict, why }
     }
 }
 
-/// Whether the cluster has stopped, and does not go on with the primary that it had.
-pub(in crate::survive) fn needs_forcing(rule: &dyn Rule, steps: &[Step]) -> bool {
-    rule.judge(steps).verdict == Verdict::Stops && !rule.keeps_primary(steps)
+/// The risk that the last of some steps poses to acknowledged writes, from the worst to the best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::survive) enum Risk {
+    Loss,
+    /// Both sides of a partition have a quorum.
+    Unfenced,
+    NoCopy,
+    /// The cluster may not continue unless an operator forces it to.
+    IfForced,
+    Safe,
+    /// The system stores no data.
+    NoData,
 }
 
-/// Whether any node with data is left.
-pub(in crate::survive) fn has_copy(cluster: &Cluster, steps: &[Step]) -> bool {
-    let (damage, mut nodes) = (Damage::of(steps), cluster.nodes.iter().enumerate());
-    nodes.any(|(index, node)| node.started && !node.arbiter && !damage.has(index, node.place()))
+impl Risk {
+    pub fn of(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
+        let verdict = rule.judge(steps).verdict;
+        let may_stop = matches!(verdict, Verdict::Stops | Verdict::StandbyDepends)
+            || verdict == Verdict::Undetermined && cluster.system.fails_over();
+        if rule.sole_holders(steps).is_some() {
+            Self::Loss
+        } else if cluster.system.service() == Service::Quorum {
+            if verdict == Verdict::BothSides { Self::Unfenced } else { Self::NoData }
+        } else if !rule.has_copy(cluster, steps) {
+            Self::NoCopy
+        } else if may_stop && !rule.keeps_primary(steps) {
+            Self::IfForced
+        } else {
+            Self::Safe
+        }
+    }
 }

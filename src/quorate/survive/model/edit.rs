@@ -26,15 +26,17 @@ impl Cluster {
             }
             node.learner = system.has(Attribute::Learner) && old.weight() == 0 && has_leader;
             node.learner |= system.profile().voters_max == Some(voters);
-            // corosync has one quorum device at most, and a store or a controller is one node.
-            let has_room = matches!(system.profile().arbiters, Arbiters::Voters | Arbiters::Monitors(_))
-                || arbiters == 0;
+            if system.has(Attribute::Host) {
+                node.host.clone_from(&old.host);
+            }
+            let has_room = !matches!(system.profile().arbiters, Arbiters::Device(_)) || arbiters == 0;
             node.arbiter = system.has(Attribute::Arbiter) && old.arbiter && !node.learner && has_room;
             voters += usize::from(!node.learner);
             arbiters += usize::from(node.arbiter);
             nodes.push(node);
         }
-        let mut cluster = Self { system, nodes, options: serde_json::Map::new(), ..self.clone() };
+        let mut cluster =
+            Self { system, nodes, options: serde_json::Map::new(), assumptions: Vec::new(), ..self.clone() };
         if system.fails_over() {
             cluster.complete_failover();
         }
@@ -58,9 +60,10 @@ impl Cluster {
                 if count == 1 && self.loss(stem).is_err() { stem.into() } else { self.fresh_name(stem) };
             self.nodes.push(Member { arbiter: true, ..Member::new(name) });
         }
+        let is_single = count == 1 && self.nodes.iter().filter(|node| node.arbiter).count() == 1;
         let has_server = self.nodes.iter().any(|node| node.started && !node.arbiter);
         for node in &mut self.nodes {
-            node.started |= if node.arbiter { count == 1 } else { !has_server };
+            node.started |= if node.arbiter { is_single } else { !has_server };
         }
     }
 
@@ -113,6 +116,7 @@ impl Cluster {
                 return Err(refuse(name, words!("a node without a site, as a node cannot be in two")));
             }
         }
+        self.share_sites();
         Ok(())
     }
 
@@ -135,7 +139,10 @@ impl Cluster {
     pub(in crate::survive) fn fresh_name(&self, stem: &str) -> String {
         let is_free = |name: &String| {
             !self.sites.contains(name)
-                && self.nodes.iter().all(|node| node.name != *name && node.rack != *name)
+                && self
+                    .nodes
+                    .iter()
+                    .all(|node| node.name != *name && node.rack != *name && node.host != *name)
         };
         (1..u32::MAX).map(|number| format!("{stem}{number}")).find(is_free).unwrap_or_default()
     }

@@ -1,6 +1,8 @@
 //! What a cluster can lose, and the names of those things.
 
+use super::analysis::Analysis;
 use super::check::refusal;
+use super::finding::Verdict;
 use super::{Cluster, Member, Outcome};
 use crate::scenario::{Refusal, Words, words};
 
@@ -14,7 +16,7 @@ const LISTED_MAX: usize = 12;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Loss {
-    /// A node, by its index in [`Cluster::nodes`].
+    /// A node, by its index in [`Cluster::nodes`]. Losing a server also loses the other nodes on its [`Member::host`].
     Node(usize),
     /// Every node of a site, by its index in [`Cluster::sites`].
     Site(usize),
@@ -78,8 +80,7 @@ impl Cluster {
     /// A cluster that fails [`Cluster::check`] can do nothing.
     #[must_use]
     pub fn after(&self, steps: &[Step]) -> Outcome {
-        let verdict = self.checked_rule().map(|rule| rule.judge(steps).verdict);
-        verdict.unwrap_or_default().outcome(self.system)
+        Analysis::of(self).map_or(Verdict::Stops.outcome(self.system), |analysis| analysis.outcome(steps))
     }
 
     /// The node, site or link with this name. A link is written `east..west` or `east~west`. In Redis, MySQL,
@@ -98,7 +99,11 @@ impl Cluster {
         };
         let node = |name: &str| self.nodes.iter().position(|node| node.name == name);
         let isolated = name.strip_suffix(BETWEEN[0]).filter(|_| self.system.fails_over()).and_then(node);
-        let found = node(name).map(Loss::Node).or_else(|| site(name).map(Loss::Site)).or_else(link);
+        let found = node(name)
+            .or_else(|| self.node_for_host(name))
+            .map(Loss::Node)
+            .or_else(|| site(name).map(Loss::Site))
+            .or_else(link);
         found.or(isolated.map(Loss::Isolation)).ok_or_else(|| {
             let nodes = self.node_names(name);
             let expected = match self.sites.as_slice() {

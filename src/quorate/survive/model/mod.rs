@@ -2,13 +2,16 @@
 
 crate::model::translations!(crate::survive::model);
 
+pub(super) mod analysis;
 pub(super) mod check;
 mod cluster;
 pub(super) mod damage;
 pub(super) mod document;
 pub(super) mod durability;
 mod edit;
+pub(super) mod facts;
 pub(super) mod finding;
+mod hosts;
 mod loss;
 mod moves;
 pub(super) mod options;

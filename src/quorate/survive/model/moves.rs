@@ -13,7 +13,7 @@ impl Cluster {
         if !site.is_empty() && !self.sites.iter().any(|known| known == site) {
             self.sites.push(site.to_owned());
         }
-        self.nodes[node].site = self.sites.iter().position(|known| known == site);
+        self.move_machine(node, self.sites.iter().position(|known| known == site));
         if let Some(left) = left.filter(|left| self.at(Some(*left)).next().is_none()) {
             let has_none = |site: &usize| self.latencies.iter().all(|own| !own.between.contains(site));
             if let Some(heir) = self.nodes[node].site.filter(has_none) {

@@ -1,5 +1,6 @@
 //! What the analysis needs to know about a system.
 
+use super::facts::Fact;
 use super::rule::Rule;
 use super::{Attribute, Cluster, Member, OptionWord};
 use crate::quorum::Stake;
@@ -63,6 +64,8 @@ pub(in crate::survive) struct Profile {
     pub voters_max: Option<usize>,
     /// Whether a node counts towards the quorum size. Most systems count one that was added but never started.
     pub counts: fn(&Member) -> bool,
+    /// The facts that its importers may have to assume.
+    pub facts: &'static [Fact],
     pub rule: NewRule,
     /// How an operator recovers after a permanent loss of quorum, and which data that loses.
     pub recovery: fn() -> Words,
@@ -90,6 +93,7 @@ impl Profile {
             votes_max: Stake::new(1),
             voters_max: None,
             counts: |_| true,
+            facts: &[],
             rule,
             recovery,
         }

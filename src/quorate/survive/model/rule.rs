@@ -5,6 +5,7 @@ use super::durability::Remedy;
 use super::finding::{Clause, Finding, Tally, Verdict};
 use super::{Cluster, Loss, Member, Step};
 use crate::scenario::{Words, words};
+use serde_json::Value;
 
 /// A system's rule, with the numbers of one cluster.
 pub(in crate::survive) trait Rule {
@@ -34,6 +35,32 @@ pub(in crate::survive) trait Rule {
     /// The settings that help, if writes can be lost.
     fn remedy(&self) -> Option<Remedy> {
         None
+    }
+
+    /// What every result assumes, apart from [`Cluster::assumptions`].
+    fn assumptions(&self, _cluster: &Cluster) -> Vec<Words> {
+        Vec::new()
+    }
+
+    /// Sentences that precede the reason for a result. May be empty.
+    fn context(&self, _cluster: &Cluster, _steps: &[Step]) -> Words {
+        Words::default()
+    }
+
+    /// Whether a replica may have been promoted during these steps.
+    fn has_failed_over(&self, _steps: &[Step]) -> bool {
+        false
+    }
+
+    /// Whether a copy of the data is left.
+    fn has_copy(&self, cluster: &Cluster, steps: &[Step]) -> bool {
+        let (damage, mut nodes) = (Damage::of(steps), cluster.nodes.iter().enumerate());
+        nodes.any(|(index, node)| node.started && !node.arbiter && !damage.has(index, node.place()))
+    }
+
+    /// Option values that may improve availability. Each is recommended only if the recomputed table is better.
+    fn tunings(&self) -> Vec<(&'static str, Value)> {
+        Vec::new()
     }
 
     /// The verdict on data when no write can be lost.

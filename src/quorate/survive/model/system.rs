@@ -31,6 +31,14 @@ pub enum Attribute {
     Group,
     /// A rack within a data centre.
     Rack,
+    /// A machine shared with other nodes.
+    Host,
+    /// Being a synchronous standby at present.
+    Sync,
+    /// Never being a synchronous replica.
+    NoSync,
+    /// Replication lag.
+    Lag,
 }
 
 /// A setting of a system.

@@ -19,7 +19,7 @@ use crate::model::{
 };
 use crate::scenario::{DURATION_LEAST, FaultEntry, Scenario, Words, fitted_names, words};
 use crate::sim::{Fault, FaultKind, Progress};
-use crate::survive::model::durability::Durability;
+use crate::survive::model::analysis::{Analysis, Assessment};
 use crate::survive::model::{Answer, Cluster, Latency, Loss, Step, phrases};
 use crate::survive::simulation::{Cast, LAG, NEAR, SETTLE};
 use crate::survive::table::{Group, Row, first_loss};
@@ -152,8 +152,8 @@ impl Cluster {
 
     /// What holds after some steps, and how a write is lost if one is; `None` if there are no steps.
     fn answer(&self, steps: &[Step]) -> Option<Words> {
-        let rule = steps.first().and(self.checked_rule().ok())?;
-        let (finding, data) = (rule.judge(steps), Durability::after(self, rule.as_ref(), steps));
+        let analysis = steps.first().and_then(|_| Analysis::of(self).ok())?;
+        let (Assessment { verdict, why, .. }, data) = (analysis.assess(steps), analysis.durability(steps));
         let name = |loss: &Loss| match *loss {
             Loss::Link(one, other) => {
                 words!("the link {one}–{other}", one = self.sites[one], other = self.sites[other])
@@ -164,7 +164,6 @@ impl Cluster {
         let lost = phrases::in_turn(
             steps.iter().map(|step| phrases::all_of(step.losses.iter().map(name).collect())).collect(),
         );
-        let (verdict, why) = (finding.verdict.words(self.system), finding.why(self, steps));
         let why = if data.loses == Answer::Yes {
             phrases::then(why, words!("Acknowledged writes can be lost."))
         } else {

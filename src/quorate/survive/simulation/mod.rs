@@ -71,7 +71,7 @@ impl Cluster {
     /// The nodes that a loss takes down.
     pub(super) fn hit(&self, loss: Loss) -> Vec<usize> {
         match loss {
-            Loss::Node(node) => Vec::from_iter((node < self.nodes.len()).then_some(node)),
+            Loss::Node(node) => self.lost_with(node),
             Loss::Site(site) => self.at(Some(site)).collect(),
             Loss::Link(..) | Loss::Isolation(_) => Vec::new(),
         }

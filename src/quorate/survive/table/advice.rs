@@ -8,6 +8,7 @@ use crate::scenario::{Words, words};
 use crate::survive::model::profile::{Arbiters, Service};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Attribute, Cluster, Loss, Member, SITES_MAX};
+use serde_json::Value;
 
 /// The most nodes, unlike each other and the heaviest first, that are tried for a move or for other votes.
 const TRIED_MAX: usize = 16;
@@ -16,15 +17,16 @@ const TRIED_MAX: usize = 16;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Advice {
-    /// The step and what it gains, in one sentence.
+    /// The change, what it gains and what it makes worse.
     pub text: Words,
     /// The cluster after the step.
     pub cluster: Cluster,
 }
 
-/// A change to one node. A site that the cluster does not have yet is a new one.
+/// A change to one option or node. A site that the cluster does not have yet is a new one.
 #[derive(Clone)]
 enum Change {
+    Set(&'static str, Value),
     Start(usize),
     /// Makes an arbiter or a learner an ordinary node.
     Promote(usize),
@@ -96,6 +98,7 @@ fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) 
             usize::MAX - node,
         )
     });
+    nodes.retain(|node| !cluster.is_guest(*node) || !cluster.nodes[*node].started);
     nodes.dedup_by_key(|node| (likeness[*node], cluster.nodes[*node].site));
     let such = |test: &dyn Fn(usize) -> bool| {
         nodes.iter().copied().filter(|node| test(*node)).take(TRIED_MAX).collect::<Vec<_>>()
@@ -105,6 +108,7 @@ fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) 
 
     let mut changes: Vec<Change> =
         such(&|node| !cluster.nodes[node].started).into_iter().map(Change::Start).collect();
+    changes.extend(rule.tunings().into_iter().map(|(name, value)| Change::Set(name, value)));
     let is_partial =
         |node: usize| cluster.nodes[node].learner || cluster.nodes[node].arbiter && !system.fails_over();
     changes.extend(such(&is_partial).into_iter().map(Change::Promote));
@@ -158,7 +162,7 @@ impl Change {
         match self {
             Self::Move(_, site) => Some(*site),
             Self::AddDevice(site) | Self::Add(site) | Self::AddToRack(site, _) => *site,
-            Self::Start(_) | Self::Promote(_) | Self::Rerack(..) | Self::Reweigh(..) => None,
+            Self::Set(..) | Self::Start(_) | Self::Promote(_) | Self::Rerack(..) | Self::Reweigh(..) => None,
         }
     }
 
@@ -175,12 +179,13 @@ impl Change {
             changed.options.remove("expected_votes");
         }
         match self {
+            Self::Set(name, value) => changed = changed.with_option(name, value.clone()),
             Self::Start(node) => changed.nodes[*node].started = true,
             Self::Promote(node) => {
                 let node = &mut changed.nodes[*node];
                 (node.arbiter, node.learner) = (false, false);
             }
-            Self::Move(node, site) => changed.nodes[*node].site = Some(*site),
+            Self::Move(node, site) => changed.move_machine(*node, Some(*site)),
             Self::Rerack(node, rack) => changed.nodes[*node].rack.clone_from(rack),
             Self::AddDevice(_) => {
                 changed.nodes[last].arbiter = true;
@@ -208,6 +213,7 @@ impl Change {
             }
         };
         match self {
+            Self::Set(name, value) => words!("Set {setting}", setting = super::data::setting(name, value)),
             Self::Start(node) => words!("Start {name}", name = name(node)),
             Self::Promote(node) => words!("Make {name} a voting node with data", name = name(node)),
             Self::Move(node, _) => match site.flatten() {

@@ -1,22 +1,39 @@
 //! Summarises what the rows of a table mean for acknowledged writes.
 
-use super::{Advice, Row};
+use super::review::Case;
+use super::rows::Unit;
+use super::{Advice, Row, review};
 use crate::scenario::{Words, words};
+use crate::survive::model::analysis::Analysis;
 use crate::survive::model::durability::Remedy;
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Answer, Cluster, Step, phrases};
+use crate::survive::model::{Answer, Step, phrases};
+use serde_json::Value;
 
-impl Remedy {
-    pub fn advice(self, cluster: &Cluster) -> Advice {
-        let (mut cluster, mut settings) = (cluster.clone(), Vec::new());
-        for (name, value) in self.options {
-            let shown = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-            settings.push(words!("{name} to {shown}", name, shown));
-            cluster.options.insert(name.into(), value);
+/// "name to value", as part of an instruction.
+pub(super) fn setting(name: &str, value: &Value) -> Words {
+    let shown = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    words!("{name} to {shown}", name, shown)
+}
+
+/// The system's remedy for lost writes, if it prevents or limits the loss in at least one case.
+pub(super) fn advice(analysis: &Analysis<'_>, units: &[Unit], rows: &[Row]) -> Option<Advice> {
+    let before = &analysis.rule;
+    let Remedy { options, effect } =
+        first_loss(rows).and(before.remedy()).filter(|remedy| !remedy.options.is_empty())?;
+    let settings = phrases::all_of(options.iter().map(|(name, value)| setting(name, value)).collect());
+    let cluster =
+        options.into_iter().fold(analysis.cluster.clone(), |own, (name, value)| own.with_option(name, value));
+    let (after, mut cases) = (cluster.checked_rule().ok()?, review::cases(units, rows));
+    cases.retain(|case| before.sole_holders(&case.steps).is_some());
+    let loses = |case: &&Case<'_>| after.sole_holders(&case.steps).is_some();
+    cases.iter().find(|case| !loses(case) || after.window(&case.steps) != before.window(&case.steps))?;
+    let gain = match cases.iter().find(loses) {
+        Some(case) => {
+            words!("Writes can still be lost, for example after losing {lost}.", lost = case.name())
         }
-        let (settings, effect) = (phrases::all_of(settings), self.effect);
-        Advice { text: words!("Set {settings}: then {effect}.", settings, effect), cluster }
-    }
+        None => words!("This prevents the data loss shown in the table."),
+    };
+    Some(Advice { text: words!("Set {settings}. {effect} {gain}", settings, effect, gain), cluster })
 }
 
 /// The row that shows best how a write is lost: that of a primary that is cut off, or else the first.
@@ -26,15 +43,25 @@ pub(in crate::survive) fn first_loss(rows: &[Row]) -> Option<&Row> {
 }
 
 /// Whether any row loses an acknowledged write, and how.
-pub(super) fn sentence(rule: &dyn Rule, rows: &[Row]) -> Words {
-    match first_loss(rows) {
-        Some(row) => words!(
-            "The loss of {lost} can take acknowledged writes with it. {why}",
+pub(super) fn sentence(analysis: &Analysis<'_>, rows: &[Row]) -> Words {
+    if let Some(row) = first_loss(rows) {
+        return words!(
+            "Acknowledged writes can be lost if you lose {lost}. {why}",
             lost = row.lost,
             why = row.data_why
-        ),
-        None => rule.data_caveat().unwrap_or_else(|| {
-            words!("No row loses an acknowledged write, unless a survivor is forced or no disk returns.")
-        }),
+        );
     }
+    match rows.iter().fold(0, |all, row| all | analysis.data_doubts(&row.steps)) {
+        0 => analysis.rule.data_caveat().unwrap_or_else(no_loss),
+        doubts => words!(
+            "Whether acknowledged writes can be lost depends on {facts}.",
+            facts = analysis.names(doubts)
+        ),
+    }
+}
+
+fn no_loss() -> Words {
+    words!(
+        "No failure in the table loses an acknowledged write, unless you force a recovery or all copies are destroyed."
+    )
 }

@@ -7,6 +7,7 @@ mod availability;
 mod data;
 mod order;
 mod report;
+mod review;
 mod rows;
 mod survey;
 mod weakness;

@@ -3,13 +3,15 @@
 use super::rows::{Kind, Unit};
 use super::{Group, Row};
 use crate::scenario::{Words, words};
+use crate::survive::model::analysis::Analysis;
 use crate::survive::model::rule::Rule;
-use crate::survive::model::{Cluster, Loss, Step, phrases};
+use crate::survive::model::{Loss, Step, phrases};
 
 /// The most rows for single things that stop cleanly.
 const CLEAN_ROWS_MAX: usize = 2;
 
-pub(super) fn rows(cluster: &Cluster, rule: &dyn Rule, units: &[Unit]) -> Vec<Row> {
+pub(super) fn rows(analysis: &Analysis<'_>, units: &[Unit]) -> Vec<Row> {
+    let (cluster, rule) = (analysis.cluster, analysis.rule.as_ref());
     if !rule.has_memory() || !rule.judge(&[]).verdict.writes() {
         return Vec::new();
     }
@@ -31,7 +33,7 @@ pub(super) fn rows(cluster: &Cluster, rule: &dyn Rule, units: &[Unit]) -> Vec<Ro
     let mut rows: Vec<Row> = Vec::new();
     for (lost, steps) in cases {
         if rows.iter().all(|row| row.steps != steps) {
-            rows.push(Row::new(cluster, rule, Group::Order, lost, steps));
+            rows.push(Row::new(analysis, Group::Order, lost, steps));
         }
     }
     rows

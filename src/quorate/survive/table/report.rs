@@ -5,6 +5,7 @@ use super::{Advice, Group, Row, Survey};
 use crate::model::{Lang, said};
 use crate::quorum::Stake;
 use crate::scenario::{Refusal, Words, words};
+use crate::survive::model::analysis::{Analysis, Assessment, Assumption};
 use crate::survive::model::damage::each;
 use crate::survive::model::durability::Durability;
 use crate::survive::model::{Answer, Cluster, Loss, Outcome, Step, phrases};
@@ -45,16 +46,27 @@ fn texts(all: &[Words], lang: Lang) -> Value {
     all.iter().map(|words| words.get(lang)).collect()
 }
 
+fn assumptions_json(all: &[Assumption], lang: Lang) -> Value {
+    all.iter().map(|own| json!({"id": own.id, "text": own.text.get(lang)})).collect()
+}
+
+/// A heading and a line for each assumption, if there are any.
+fn assumptions_text(all: &[Assumption], lang: Lang) -> Vec<String> {
+    let heading = all.first().map(|_| format!("\n{}", said!(lang, "Assumptions")));
+    heading.into_iter().chain(all.iter().map(|own| format!("  - {}", own.text.get(lang)))).collect()
+}
+
 impl Cluster {
     /// What holds after some steps, with the numbers, and the same after each of them.
     pub(crate) fn after_json(&self, steps: &[Step], lang: Lang) -> Result<Value, Refusal> {
-        let rule = self.checked_rule()?;
-        let durability = Durability::after_each(self, rule.as_ref(), steps);
+        let analysis = Analysis::of(self)?;
+        let durability = analysis.durability_after_each(steps);
         let after = |steps: &[Step]| {
-            let finding = rule.judge(steps);
-            let mut value = outcome_json(finding.verdict.outcome(self.system));
-            value["verdict"] = json!(finding.verdict.words(self.system).get(lang));
-            value["why"] = json!(finding.why(self, steps).get(lang));
+            let Assessment { finding, outcome, verdict, why, depends_on } = analysis.assess(steps);
+            let mut value = outcome_json(outcome);
+            value["verdict"] = json!(verdict.get(lang));
+            value["why"] = json!(why.get(lang));
+            value["depends_on"] = json!(depends_on);
             for (name, number) in
                 [("have", finding.tally.have), ("of", finding.tally.all), ("need", finding.tally.need)]
             {
@@ -73,22 +85,23 @@ impl Cluster {
         };
         answer["steps"] = steps.iter().enumerate().map(step).collect();
         answer["system"] = json!(self.system.id());
-        answer["rule"] = json!(rule.sentence().get(lang));
-        answer["notes"] = texts(&rule.notes(self), lang);
+        answer["rule"] = json!(analysis.rule.sentence().get(lang));
+        answer["notes"] = texts(&analysis.notes(), lang);
+        answer["assumptions"] = assumptions_json(&analysis.assumptions(), lang);
         Ok(answer)
     }
 
     /// A line for each step: what is lost, the verdict and the reason.
     #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
     pub(crate) fn after_text(&self, steps: &[Step], lang: Lang) -> Result<String, Refusal> {
-        let rule = self.checked_rule()?;
-        let durability = Durability::after_each(self, rule.as_ref(), steps);
+        let analysis = Analysis::of(self)?;
+        let durability = analysis.durability_after_each(steps);
         let line = |count: usize| {
-            let (step, finding) = (&steps[count - 1], rule.judge(&steps[..count]));
+            let (step, result) = (&steps[count - 1], analysis.assess(&steps[..count]));
             let names: Vec<String> = step.losses.iter().map(|loss| self.name_of(*loss)).collect();
-            let (names, verdict) = (names.join(lang.marks().list), finding.verdict.words(self.system));
+            let (names, verdict) = (names.join(lang.marks().list), result.verdict);
             let data = &durability[count];
-            let why = phrases::then(finding.why(self, &steps[..count]), data.why.clone());
+            let why = phrases::then(result.why, data.why.clone());
             // Only a loss, or its risk, is worth a word here.
             let verdict = if data.loses == Answer::No { verdict } else { both(&verdict, &data.verdict) };
             let line = match step.clean {
@@ -97,7 +110,8 @@ impl Cluster {
             };
             line + "\n"
         };
-        Ok((1..=steps.len()).map(line).collect())
+        let assumptions = assumptions_text(&analysis.assumptions(), lang).into_iter().map(|line| line + "\n");
+        Ok((1..=steps.len()).map(line).chain(assumptions).collect())
     }
 
     fn names_json(&self, losses: &[Loss]) -> Value {
@@ -134,6 +148,7 @@ impl Survey {
             "need": cluster.checked_rule().ok().map(|rule| Stake::new(rule.judge(&[]).tally.need).to_json()),
             "survives_any": self.tolerance,
             "notes": texts(&self.notes, lang),
+            "assumptions": assumptions_json(&self.assumptions, lang),
             "availability": availability,
             "weakness": self.weakness.get(lang),
             "advice": self.advice.as_ref().map(advice),
@@ -160,6 +175,7 @@ impl Survey {
             row.steps.iter().map(|step| json!({verb(step): cluster.names_json(&step.losses)})).collect();
         value["leader"] = json!(row.leader.map(|node| &cluster.nodes[node].name));
         add_data(&mut value, row.loses_writes, [&row.data, &row.data_why], lang);
+        value["depends_on"] = json!(row.depends_on);
         value["split_brain"] = json!(row.is_split_brain);
         if !row.cases.is_empty() {
             value["count"] = json!(row.cases.len());
@@ -198,8 +214,15 @@ impl Survey {
                 lines.push(format!("       {}", row.data_why.get(lang)));
             }
         }
+        lines.extend(assumptions_text(&self.assumptions, lang));
         lines.push(String::new());
-        lines.extend(self.notes.iter().chain(&self.availability).map(|note| note.get(lang).to_owned()));
+        lines.extend(
+            self.notes
+                .iter()
+                .skip(self.assumptions.len())
+                .chain(&self.availability)
+                .map(|note| note.get(lang).to_owned()),
+        );
         lines.push(format!("\n{}", self.data.get(lang)));
         lines.extend(self.data_advice.iter().map(|advice| advice.text.get(lang).to_owned()));
         lines.push(format!("\n{}", self.weakness.get(lang)));

@@ -3,9 +3,12 @@
 use super::weakness::Weakness;
 use super::{Group, Row};
 use crate::scenario::{Words, words};
+use crate::survive::model::analysis::Analysis;
+use crate::survive::model::durability::Risk;
+use crate::survive::model::facts::Doubts;
 use crate::survive::model::finding::{Finding, Verdict};
 use crate::survive::model::rule::Rule;
-use crate::survive::model::{Cluster, Loss, Step, durability, phrases};
+use crate::survive::model::{Cluster, Loss, Step, phrases};
 use std::collections::BTreeMap;
 
 /// The most sites that each have a row of their own.
@@ -56,13 +59,16 @@ impl Unit {
     }
 }
 
-/// The nodes that run, the racks, and the sites at which any node runs.
+/// The running nodes, the racks, and the sites at which any node runs. An arbiter on a server's machine counts as part
+/// of that server.
 pub(super) fn parts(cluster: &Cluster) -> Vec<Unit> {
     let unit =
         |kind, loss, site| Unit { kind, name: cluster.name_of(loss), losses: vec![loss], sites: [site; 2] };
     let started = || cluster.nodes.iter().enumerate().filter(|(_, node)| node.started);
-    let mut units: Vec<Unit> =
-        started().map(|(index, node)| unit(Kind::Node, Loss::Node(index), node.site)).collect();
+    let mut units: Vec<Unit> = started()
+        .filter(|(index, _)| !cluster.is_guest(*index))
+        .map(|(index, node)| unit(Kind::Node, Loss::Node(index), node.site))
+        .collect();
     units.extend(cluster.racks().into_iter().map(|rack| Unit {
         kind: Kind::Rack,
         losses: Step::of_nodes(&rack.nodes).losses,
@@ -90,8 +96,8 @@ pub(super) fn units(cluster: &Cluster) -> Vec<Unit> {
     units
 }
 
-/// A verdict, and whether acknowledged writes are kept, a copy is left, and none need be forced. Less is worse.
-type Grade = (Verdict, [bool; 3]);
+/// What the cases of a row have in common. Less is worse, so the assumptions for writes and for data are inverted.
+type Grade = (Verdict, Risk, [Doubts; 2]);
 
 /// The loss of two units, or of one, which then stands twice.
 #[derive(Clone, Copy)]
@@ -103,6 +109,7 @@ struct Case {
 }
 
 struct Table<'a> {
+    analysis: &'a Analysis<'a>,
     cluster: &'a Cluster,
     rule: &'a dyn Rule,
     units: &'a [Unit],
@@ -110,11 +117,12 @@ struct Table<'a> {
 }
 
 /// The rows for losses at once.
-pub(super) fn rows(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) -> Vec<Row> {
+pub(super) fn rows(analysis: &Analysis<'_>, units: &[Unit], weak: &Weakness) -> Vec<Row> {
     use Kind::{Link, Node, Rack, Site};
-    let mut table = Table { cluster, rule, units, rows: Vec::new() };
+    let (cluster, rule) = (analysis.cluster, analysis.rule.as_ref());
+    let mut table = Table { analysis, cluster, rule, units, rows: Vec::new() };
     if !rule.judge(&[]).verdict.writes() {
-        table.rows.push(Row::new(cluster, rule, Group::Nodes, words!("nothing"), Vec::new()));
+        table.rows.push(Row::new(analysis, Group::Nodes, words!("nothing"), Vec::new()));
     }
     table.singles(Group::Nodes, Node);
     table.pairs(Group::Nodes, [Node, Node]);
@@ -123,7 +131,7 @@ pub(super) fn rows(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &We
     table.singles(Group::Sites, Site);
     if let Some(loss @ Loss::Isolation(node)) = rule.isolation() {
         let lost = words!("all links of {name}", name = cluster.nodes[node].name);
-        table.rows.push(Row::new(cluster, rule, Group::Links, lost, vec![Step::lose(vec![loss])]));
+        table.rows.push(Row::new(analysis, Group::Links, lost, vec![Step::lose(vec![loss])]));
     }
     table.singles(Group::Links, Link);
     let kinds = [[Rack, Node], [Rack, Rack], [Site, Node], [Site, Rack], [Site, Site]];
@@ -159,13 +167,13 @@ impl Table<'_> {
         let Finding { verdict, tally, .. } = self.judge(units, step);
         let verdict = if units[0] == units[1] { verdict } else { verdict.coarse() };
         // Only with a known primary do cases that stop differ in what becomes of the data.
-        let (steps, is_alike) = (std::slice::from_ref(step), !self.cluster.system.fails_over());
-        let data = [
-            self.rule.sole_holders(steps).is_none(),
-            is_alike || durability::has_copy(self.cluster, steps),
-            is_alike || !durability::needs_forcing(self.rule, steps),
-        ];
-        Case { units, verdict: (verdict, data), margin: tally.margin() as f32 }
+        let steps = std::slice::from_ref(step);
+        let risk = match self.cluster.system.fails_over() {
+            true => Risk::of(self.cluster, self.rule, steps),
+            false => self.rule.sole_holders(steps).map_or(Risk::Safe, |_| Risk::Loss),
+        };
+        let doubts = [!self.analysis.doubts(steps, verdict), !self.analysis.data_doubts(steps)];
+        Case { units, verdict: (verdict, risk, doubts), margin: tally.margin() as f32 }
     }
 
     fn push(&mut self, group: Group, lost: Words, cases: &[Case]) {
@@ -173,7 +181,7 @@ impl Table<'_> {
         let row_of = |case: &Case| {
             let mut step = Step::lose(Vec::new());
             self.judge(case.units, &mut step);
-            Row::new(self.cluster, self.rule, group, lost.clone(), vec![step])
+            Row::new(self.analysis, group, lost.clone(), vec![step])
         };
         let mut row = Row { cases: cases.iter().map(|case| case.units).collect(), ..row_of(worst) };
         let differs = |other: Row| other.why != row.why || other.data_why != row.data_why;
@@ -217,7 +225,11 @@ impl Table<'_> {
             }
         }
         // The worst and the best verdict of the cases in which each unit takes part.
-        let mut spans = vec![((Verdict::Writes, [true; 3]), (Verdict::Stops, [false; 3])); self.units.len()];
+        let mut spans =
+            vec![
+                ((Verdict::Writes, Risk::NoData, [Doubts::MAX; 2]), (Verdict::Stops, Risk::Loss, [0; 2]));
+                self.units.len()
+            ];
         for case in &cases {
             for span in case.units.map(usize::from) {
                 spans[span] = (spans[span].0.min(case.verdict), spans[span].1.max(case.verdict));
@@ -314,7 +326,7 @@ impl Table<'_> {
                 }
             };
             let steps = vec![Step::of_nodes(&fatal[..count])];
-            self.rows.push(Row::new(self.cluster, self.rule, Group::Nodes, lost, steps));
+            self.rows.push(Row::new(self.analysis, Group::Nodes, lost, steps));
         }
     }
 }

@@ -2,12 +2,11 @@
 
 use super::rows::Unit;
 use super::weakness::Weakness;
-use super::{Advice, advice, availability, data, order, rows};
+use super::{Advice, advice, availability, data, order, review, rows};
 use crate::model::Text;
 use crate::scenario::{Words, words};
-use crate::survive::model::durability::Durability;
+use crate::survive::model::analysis::{Analysis, Assessment, Assumption};
 use crate::survive::model::finding::Verdict;
-use crate::survive::model::rule::Rule;
 use crate::survive::model::{Answer, Cluster, Outcome, Step, phrases};
 
 /// A part of the table.
@@ -54,6 +53,8 @@ pub struct Row {
     pub leader: Option<usize>,
     /// What the cluster can still do.
     pub outcome: Outcome,
+    /// The entries of [`Cluster::assumptions`] on which the outcome depends.
+    pub depends_on: Vec<String>,
     /// Whether both sides of a split go on, in a system in which only one should.
     pub is_split_brain: bool,
     /// The outcome in a few words.
@@ -72,23 +73,19 @@ pub struct Row {
 }
 
 impl Row {
-    pub(super) fn new(
-        cluster: &Cluster,
-        rule: &dyn Rule,
-        group: Group,
-        lost: Words,
-        steps: Vec<Step>,
-    ) -> Self {
-        let (finding, durability) = (rule.judge(&steps), Durability::after(cluster, rule, &steps));
+    pub(super) fn new(analysis: &Analysis<'_>, group: Group, lost: Words, steps: Vec<Step>) -> Self {
+        let (cluster, rule, durability) = (analysis.cluster, &analysis.rule, analysis.durability(&steps));
+        let Assessment { finding, outcome, verdict, why, depends_on } = analysis.assess(&steps);
         let holders = rule.sole_holders(&steps).filter(|_| cluster.system.elects());
         Self {
             group,
             lost,
             leader: holders.map(|holders| holders[0]).or_else(|| finding.leader(cluster, &steps)),
-            outcome: finding.verdict.outcome(cluster.system),
+            outcome,
+            depends_on,
             is_split_brain: finding.verdict == Verdict::BothSides && !cluster.system.has_token_ring(),
-            verdict: finding.verdict.words(cluster.system),
-            why: finding.why(cluster, &steps),
+            verdict,
+            why,
             loses_writes: durability.loses,
             data: durability.verdict,
             data_why: durability.why,
@@ -106,13 +103,15 @@ pub struct Survey {
     pub rule: Words,
     /// The table, sorted by group.
     pub rows: Vec<Row>,
-    /// What the table assumes, and what the system makes of the options.
+    /// What the results assume. Each of these is also one of the `notes`.
+    pub assumptions: Vec<Assumption>,
+    /// The assumptions, followed by remarks on the system and its recovery.
     pub notes: Vec<Words>,
     /// How often writes are possible when whole sites fail; none without sites.
     pub availability: Option<Words>,
     /// What is weak, in one sentence; and in a second, that no single step helps, if so.
     pub weakness: Words,
-    /// The single step that helps most and makes nothing worse, except that giving up `two_node` costs availability.
+    /// The single change that improves availability most. Its text states what it makes worse.
     pub advice: Option<Advice>,
     /// Whether any row loses an acknowledged write, and how.
     pub data: Words,
@@ -131,56 +130,65 @@ impl Cluster {
     /// For a cluster that fails [`Cluster::check`], there are no rows, and the rule and the weakness are the refusal.
     #[must_use]
     pub fn survey(&self) -> Survey {
-        let rule = match self.checked_rule() {
-            Ok(rule) => rule,
+        let analysis = match Analysis::of(self) {
+            Ok(analysis) => analysis,
             Err(refusal) => {
                 let sentence = Words::each(|lang| refusal.sentence(lang));
                 return Survey { rule: sentence.clone(), weakness: sentence, ..Survey::default() };
             }
         };
-        let (rule, units) = (rule.as_ref(), rows::units(self));
+        let (rule, units) = (analysis.rule.as_ref(), rows::units(self));
         let weak = Weakness::of(rule, &units);
-        let mut rows = rows::rows(self, rule, &units, &weak);
-        rows.extend(order::rows(self, rule, &units));
-        let mut notes = rule.notes(self);
-        let uncounted = self.nodes.iter().filter(|node| !self.system.counts(node));
-        let uncounted: Vec<Words> = uncounted.map(|node| phrases::name(&node.name)).collect();
-        if !uncounted.is_empty() {
-            notes.push(words!(
-                "{system} counts a new node only once it has joined, so the quorum is without {names}.",
-                system = self.system.name(),
-                names = phrases::all_of(uncounted)
-            ));
-        }
-        if self.at(None).next().is_some() && self.nodes.iter().any(|node| node.site.is_some()) {
-            notes.push(words!(
-                "Nodes without a site are taken to be at one more site, which never fails and is never cut \
-                 off."
-            ));
-        }
+        let mut rows = rows::rows(&analysis, &units, &weak);
+        rows.extend(order::rows(&analysis, &units));
+        let (assumptions, mut notes) = (analysis.assumptions(), analysis.notes());
         notes.push((self.system.profile().recovery)());
         let unavailable = availability::unavailable(self, rule);
         // The first node forms no cluster merely by starting: that takes a bootstrap, which is not modelled.
-        let advice =
-            self.has_started().then(|| advice::best(self, rule, &units, &weak, unavailable)).flatten();
+        let checked = |advice| review::with_drawbacks(advice, &analysis, &units, &rows);
+        let advice = self
+            .has_started()
+            .then(|| advice::best(self, rule, &units, &weak, unavailable))
+            .flatten()
+            .and_then(checked);
         let mut weakness = weak.sentence(rule, &units);
         if advice.is_none() && weak.fatal.iter().any(|fatal| !fatal.is_empty()) {
+            weakness =
+                phrases::then(weakness, words!("Quorate found no change to a single node that helps."));
+        }
+        let doubts =
+            rows.iter().fold(0, |all, row| all | analysis.doubts(&row.steps, rule.judge(&row.steps).verdict));
+        let qualified = |text: Words| match doubts {
+            0 => text,
+            _ => words!("If the assumptions hold: {text}", text),
+        };
+        weakness = qualified(weakness);
+        if doubts != 0 {
             weakness = words!(
-                "{weakness} No single step was found that helps: adding, moving or reweighing one node.",
+                "Some results depend on {facts}. {weakness}",
+                facts = analysis.names(doubts),
                 weakness
             );
         }
+        let doubtful = rows
+            .iter()
+            .filter(|row| row.group == Group::Nodes && !row.depends_on.is_empty())
+            .flat_map(|row| &row.steps);
+        // Only one and two failures are tried exhaustively under other assumptions.
+        let certain = doubtful.map(|step| step.losses.len() - 1).chain((doubts != 0).then_some(2));
+        let tolerance = weak.tolerance().map(|most| certain.fold(most, usize::min));
         Survey {
             rule: rule.sentence(),
-            data: data::sentence(rule, &rows),
-            data_advice: data::first_loss(&rows).and(rule.remedy()).map(|remedy| remedy.advice(self)),
+            data: data::sentence(&analysis, &rows),
+            data_advice: data::advice(&analysis, &units, &rows).and_then(checked),
             rows,
+            assumptions,
             notes,
-            availability: unavailable.map(availability::sentence),
+            availability: unavailable.map(availability::sentence).map(qualified),
             weakness,
             advice,
             unavailable,
-            tolerance: weak.tolerance(),
+            tolerance,
             units,
         }
     }

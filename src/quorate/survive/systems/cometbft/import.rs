@@ -5,7 +5,7 @@
 use crate::quorum::Stake;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::source::{Line, left_out, line_at, lines, whole};
-use crate::survive::input::{json, names};
+use crate::survive::input::{Report, json, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde::de::{
     Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor,
@@ -46,7 +46,8 @@ pub(super) fn is_wrapped(text: &str) -> bool {
 }
 
 /// Reads the validators.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let (Pruned(file), mut end) = json::parse_as(text, json::start(text).unwrap_or(0))?;
     let genesis = unwrapped(&file);
     let (mut nodes, mut addresses) = (Vec::new(), BTreeSet::new());

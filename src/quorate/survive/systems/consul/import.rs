@@ -4,8 +4,8 @@
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::lists::{List, Lists, below_empty_line, gap, repeated};
-use crate::survive::input::names;
 use crate::survive::input::source::{Line, left_out, lines, refuse_line};
+use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -39,7 +39,8 @@ pub(super) fn is_list(text: &str) -> bool {
 }
 
 /// Reads the servers.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let (mut lists, mut others, mut settings) = (Lists::new(), Vec::new(), Vec::new());
     let (mut is_in_table, mut asks_nomad, mut first_of_nomad) = (false, false, None);
     for line in lines(text) {

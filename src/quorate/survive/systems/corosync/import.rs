@@ -2,8 +2,8 @@
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::lists::replaces;
-use crate::survive::input::names;
 use crate::survive::input::source::{Line, left_out, lines, refuse_line, whole};
+use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -53,7 +53,8 @@ pub(super) fn is_config(text: &str) -> bool {
 }
 
 /// Reads the cluster. A quorum device is its last node.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let entries = last_file(entries(text)?, notes);
     notes.extend(left_out(entries.iter().filter(|entry| entry.is_stray()).map(|entry| entry.line)));
     let mut list = nodelist(&entries)?;

@@ -4,6 +4,7 @@
 
 use super::import::Nodelist;
 use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::Report;
 use crate::survive::input::lists::Lists;
 use crate::survive::input::source::{Line, lines, whole};
 use crate::survive::model::{Cluster, Member, System};
@@ -36,7 +37,8 @@ pub(super) fn is_status(text: &str) -> bool {
 }
 
 /// Reads the cluster. A quorum device is its last node.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let (mut lists, mut is_in_table) = (Lists::new(), false);
     let (mut expected, mut flags) = (None, None);
     for line in lines(text) {

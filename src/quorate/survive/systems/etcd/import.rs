@@ -5,7 +5,7 @@
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::lists::{List, Lists, below_empty_line, doubt, gap, repeated, replaces};
 use crate::survive::input::source::{Line, left_out, line_at, lines};
-use crate::survive::input::{json, names};
+use crate::survive::input::{Report, json, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,7 +32,8 @@ pub(super) fn is_list(text: &str) -> bool {
 }
 
 /// Reads the simple format, `-w table`, `-w fields` or the format of v2.
-pub(super) fn read_lines(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read_lines(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let is_fields = has_fields(text);
     let lists = if is_fields { fields(text, notes)? } else { rows(text, notes)? };
     let rows = lists.last(|row| (row.name, row.peer_url, row.learner == Some(true)), notes);
@@ -87,7 +88,8 @@ pub(super) fn json_lists(text: &str) -> impl Iterator<Item = usize> {
 }
 
 /// Reads `-w json`, which leaves out an empty name and a false `isLearner`.
-pub(super) fn read_json(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read_json(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let starts: Vec<usize> = json_lists(text).collect();
     let last = starts.last().copied().unwrap_or(0);
     let list = json::parse(text, last)?;

@@ -1,6 +1,7 @@
 //! The output of `kafka-topics --describe`, with any properties of a broker or a producer before or after it.
 
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::{Refusal, words};
+use crate::survive::input::Report;
 use crate::survive::input::settings::{Settings, assumption_about, is_comment, refuse};
 use crate::survive::input::source::{Line, lines, whole};
 use crate::survive::model::{Cluster, Member, System};
@@ -53,7 +54,8 @@ fn pairs(line: Line<'_>) -> impl Iterator<Item = (&str, &str)> {
 }
 
 /// Reads the partition whose ISR has the least to spare.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let mut settings = Settings::new(System::Kafka, notes);
     let (mut partitions, mut topics) = (Vec::new(), BTreeMap::new());
     let take = |settings: &mut Settings<'_>, line: Line<'_>| {

@@ -19,7 +19,7 @@ use crate::survive::simulation::Model;
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         arbiters: Arbiters::Controller("controller"),
-        attributes: &[Attribute::Arbiter],
+        attributes: &[Attribute::Arbiter, Attribute::Host],
         options: &[
             option("acks", OptionKind::Choice(&["all", "1"])),
             option("min.insync.replicas", OptionKind::Number),

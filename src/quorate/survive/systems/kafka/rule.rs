@@ -18,7 +18,8 @@ pub(super) struct Kafka {
 
 impl Kafka {
     pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
-        let (options, brokers) = (Options(cluster), cluster.nodes.len() as u32 - 1);
+        let (options, brokers) =
+            (Options(cluster), cluster.nodes.iter().filter(|node| !node.arbiter).count() as u32);
         Ok(Self {
             acks: options.choice("acks")?,
             min_isr: options.number("min.insync.replicas", 1, 1, 100)?.min(brokers),
@@ -68,7 +69,7 @@ fn no_leader(_: Words, _: Tally) -> Words {
 
 impl Controller for Kafka {
     fn settle(&self, net: &Net, before: &State) -> State {
-        let (old, live, isr) = (before.primary, net.registered(), before.in_sync);
+        let (old, live, isr) = (before.primary, net.registered, before.in_sync);
         let followers = |leader: NodeId| net.replicas(leader).and(live);
         if live.contains(old) {
             return State {
@@ -128,6 +129,10 @@ impl Controller for Kafka {
 
     fn window(&self, _: bool, _: Verdict) -> Option<Words> {
         self.waits().then(|| words!("An unclean election chooses a replica outside the ISR."))
+    }
+
+    fn forwards(&self) -> bool {
+        false
     }
 
     fn drains(&self) -> bool {

@@ -1,10 +1,10 @@
 //! Kafka's `controller.quorum.voters`, as a property or as a variable of a container, and the `CurrentVoters` that
 //! `kafka-metadata-quorum describe --status` prints.
 
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::{Refusal, words};
 use crate::survive::input::lists::Lists;
 use crate::survive::input::source::{Line, left_out, lines};
-use crate::survive::input::{json, names};
+use crate::survive::input::{Report, json, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,7 +26,8 @@ pub(super) fn is_config(text: &str) -> bool {
 }
 
 /// Reads the controllers.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let (mut found, mut others, mut rest) = (Vec::new(), Vec::new(), lines(text).peekable());
     while let Some(line) = rest.next() {
         let voters = if let Some(list) = line.text.strip_prefix("CurrentVoters:") {

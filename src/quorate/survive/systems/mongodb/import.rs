@@ -5,8 +5,8 @@ use super::shell;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::json;
 use crate::survive::input::lists::replaces;
-use crate::survive::input::names;
 use crate::survive::input::source::{Line, in_place, left_out, line_at, lines, quoted, refuse_line, whole};
+use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Value, json};
 use std::ops::Range;
@@ -35,7 +35,8 @@ pub(super) fn is_config(text: &str) -> bool {
 }
 
 /// Reads the replica set.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let (session, configs) = (text, configs(text));
     let read = |range: &Range<usize>| shell::to_json(&session[range.clone()]).0;
     let last = configs.last().cloned().unwrap_or(session.find('{').unwrap_or(0)..session.len());

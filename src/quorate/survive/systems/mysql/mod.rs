@@ -11,11 +11,12 @@ use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Design, Profile};
 use crate::survive::model::rule::Rule;
-use crate::survive::model::{Cluster, OptionKind};
+use crate::survive::model::{Attribute, Cluster, OptionKind};
 use crate::survive::simulation::Model;
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
+        attributes: &[Attribute::Host, Attribute::NoSync],
         options: &[
             option("rpl_semi_sync_source_enabled", OptionKind::Flag),
             option("rpl_semi_sync_source_timeout", OptionKind::Number),

@@ -1,9 +1,9 @@
 //! The table of `patronictl list` or `topology`, with the YAML of `patronictl show-config` before or after it.
 
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::input::names;
+use crate::scenario::{Refusal, words};
 use crate::survive::input::settings::{Settings, is_comment, refuse, switch};
 use crate::survive::input::source::{Line, lines, whole};
+use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, System};
 
 /// Settings and tags that could change the answer.
@@ -54,7 +54,8 @@ pub(super) fn is_part(text: &str) -> bool {
 }
 
 /// Reads the last table, and the settings.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let mut headers = lines(text).filter(|line| is_header(&cells(*line)));
     let first = headers.next().ok_or_else(|| {
         whole(

@@ -19,7 +19,14 @@ use crate::survive::simulation::Model;
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         arbiters: Arbiters::Controller("store"),
-        attributes: &[Attribute::Arbiter],
+        attributes: &[
+            Attribute::Arbiter,
+            Attribute::Host,
+            Attribute::Priority,
+            Attribute::Sync,
+            Attribute::NoSync,
+            Attribute::Lag,
+        ],
         options: &[
             option("synchronous_mode", OptionKind::Choice(&["off", "on", "quorum"])),
             option("synchronous_mode_strict", OptionKind::Flag),

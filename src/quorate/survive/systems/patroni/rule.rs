@@ -10,6 +10,7 @@ use crate::survive::model::options::Options;
 use crate::survive::systems::failover::{
     Controller, Net, State, no_successor, primary_stays, tally, undetermined,
 };
+use serde_json::Value;
 
 pub(super) struct Patroni {
     pub mode: &'static str,
@@ -74,7 +75,7 @@ fn all_compared(_: Words, Tally { have, all, .. }: Tally) -> Words {
 
 impl Controller for Patroni {
     fn settle(&self, net: &Net, before: &State) -> State {
-        let (old, registered, synced) = (before.primary, net.registered(), before.in_sync);
+        let (old, registered, synced) = (before.primary, net.registered, before.in_sync);
         let streaming = net.replicas(old);
         let is_failsafe = self.is_failsafe
             && before.verdict != Verdict::Stops
@@ -89,7 +90,7 @@ impl Controller for Patroni {
         let counted = |have| tally(have, synced.len(), synced.len());
         let able: NodeSet =
             named.iter().filter(|node| self.mode != "quorum" || seen(*node) == synced.len()).collect();
-        let Some(new) = able.iter().next() else {
+        let Some(new) = net.choose(able) else {
             return match named.iter().map(seen).max() {
                 Some(most) => before.with(Verdict::Stops, counted(most), all_compared),
                 None if registered.is_empty() => before.with(Verdict::Stops, tally(0, 1, 1), no_lease),
@@ -154,6 +155,10 @@ impl Controller for Patroni {
                 bytes = self.max_lag_bytes
             ),
         })
+    }
+
+    fn tunings(&self) -> Vec<(&'static str, Value)> {
+        Vec::from_iter((!self.is_failsafe).then(|| ("failsafe_mode", true.into())))
     }
 
     fn remedy(&self) -> Option<Remedy> {

@@ -3,6 +3,7 @@
 //! A sentinel that has run has written the replicas and the other sentinels into its file, but not its own address.
 
 use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::Report;
 use crate::survive::input::settings::{Settings, assumption_about, is_comment, refuse};
 use crate::survive::input::source::{Line, lines, whole};
 use crate::survive::model::{Cluster, Member, SITES_MAX, System};
@@ -70,7 +71,8 @@ struct Seen {
 }
 
 /// Reads the first primary that is monitored.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let monitor = lines(text).find(|line| is_config(line.text)).ok_or_else(|| {
         whole(
             words!("a `sentinel.conf` with its `sentinel monitor` line, beside the `redis.conf`"),

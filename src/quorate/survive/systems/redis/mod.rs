@@ -19,7 +19,7 @@ use crate::survive::simulation::Model;
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         arbiters: Arbiters::Monitors("sentinel-"),
-        attributes: &[Attribute::Arbiter, Attribute::Priority],
+        attributes: &[Attribute::Arbiter, Attribute::Host, Attribute::Priority],
         options: &[
             option("min-replicas-to-write", OptionKind::Number),
             option("min-replicas-max-lag", OptionKind::Number),

@@ -113,7 +113,7 @@ fn too_few(_: Words, Tally { have, all, need }: Tally) -> Words {
 impl Controller for Redis {
     fn settle(&self, net: &Net, before: &State) -> State {
         let (old, successors) = (before.primary, self.successors(net, before.primary));
-        let Some(new) = successors.iter().next() else {
+        let Some(new) = net.choose(successors) else {
             let most = net.arbiters.iter().map(|own| net.reach(own).and(net.arbiters).len()).max();
             let votes = tally(most.unwrap_or(0), net.arbiters.len(), self.votes_needed());
             return match net.up.contains(old) {

@@ -4,8 +4,8 @@
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::lists::Lists;
-use crate::survive::input::names;
 use crate::survive::input::source::{Line, left_out, lines, quoted};
+use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, System};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -65,7 +65,8 @@ pub(super) fn is_config(text: &str) -> bool {
 }
 
 /// Reads the ensemble.
-pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusal> {
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let notes = &mut report.notes;
     let properties = last_file(properties(text), notes);
     notes.extend(left_out(
         properties.iter().filter(|property| property.is_stray()).map(|property| property.line),

@@ -1,0 +1,204 @@
+//! Combines a system's rule with the cluster's assumptions.
+//!
+//! The rule gives the result if all assumptions hold. The same question is then put to the other clusters that the input
+//! could describe. If they disagree, the result depends on the facts in which they differ.
+
+use super::durability::{Durability, Risk};
+use super::facts::{Assumed, Doubts, Scope};
+use super::finding::{Finding, Verdict};
+use super::rule::Rule;
+use super::{Answer, Cluster, Outcome, Step, phrases};
+use crate::scenario::{Refusal, Words, words};
+
+/// The number of alternative clusters above which further facts are no longer tried in combination with others.
+const COMBINED_MAX: usize = 96;
+
+/// Something that the results assume.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Assumption {
+    /// Its entry in [`Cluster::assumptions`]. `None` if it follows from the nodes and options.
+    pub id: Option<String>,
+    /// What is assumed.
+    pub text: Words,
+}
+
+/// A cluster that the input could also describe.
+struct Alternative {
+    /// The assumptions that do not hold in it.
+    differs: Doubts,
+    cluster: Cluster,
+    rule: Box<dyn Rule>,
+}
+
+/// The result for one sequence of failures.
+pub(in crate::survive) struct Assessment {
+    /// The result if all assumptions hold.
+    pub finding: Finding,
+    pub outcome: Outcome,
+    pub verdict: Words,
+    pub why: Words,
+    /// The IDs of the assumptions on which the outcome depends.
+    pub depends_on: Vec<String>,
+}
+
+pub(in crate::survive) struct Analysis<'a> {
+    pub cluster: &'a Cluster,
+    /// The rule if all assumptions hold.
+    pub rule: Box<dyn Rule>,
+    assumed: Vec<Assumed<'a>>,
+    /// Each alternative comes after those that differ in a subset of its assumptions.
+    alternatives: Vec<Alternative>,
+}
+
+impl<'a> Analysis<'a> {
+    pub fn of(cluster: &'a Cluster) -> Result<Self, Refusal> {
+        let (rule, assumed) = (cluster.checked_rule()?, cluster.open_assumptions());
+        let mut alternatives: Vec<Alternative> = Vec::new();
+        for (index, own) in assumed.iter().enumerate() {
+            let mut added = Vec::new();
+            let earlier = alternatives.iter().map(|other| (other.differs, &other.cluster));
+            for (differs, base) in std::iter::once((0, cluster)).chain(earlier) {
+                if differs != 0 && alternatives.len() + added.len() > COMBINED_MAX {
+                    break;
+                }
+                for cluster in (own.fact.alternatives)(base, own.subject) {
+                    let rule = cluster.checked_rule().ok();
+                    added.extend(rule.map(|rule| Alternative {
+                        differs: differs | 1 << index,
+                        cluster,
+                        rule,
+                    }));
+                }
+            }
+            alternatives.append(&mut added);
+        }
+        // The cluster is presumed to work before the failures, unless the input shows otherwise.
+        if rule.judge(&[]).verdict.writes() {
+            alternatives.retain(|other| other.rule.judge(&[]).verdict.writes());
+        }
+        Ok(Self { cluster, rule, assumed, alternatives })
+    }
+
+    pub fn assumptions(&self) -> Vec<Assumption> {
+        let listed = self
+            .assumed
+            .iter()
+            .map(|own| Assumption { id: Some(own.id.into()), text: (own.fact.assumption)(own.subject) });
+        let (mut implied, unplaced) = (self.rule.assumptions(self.cluster), self.cluster.at(None).count());
+        if (1..self.cluster.nodes.len()).contains(&unplaced) {
+            implied
+                .push(words!("Nodes without a site are assumed to be unaffected by site and link failures."));
+        }
+        listed.chain(implied.into_iter().map(|text| Assumption { id: None, text })).collect()
+    }
+
+    /// The assumptions, followed by remarks on the system.
+    pub fn notes(&self) -> Vec<Words> {
+        let cluster = self.cluster;
+        let mut notes: Vec<Words> = self.assumptions().into_iter().map(|own| own.text).collect();
+        notes.extend(self.rule.notes(cluster));
+        let uncounted = cluster.nodes.iter().filter(|node| !cluster.system.counts(node));
+        let uncounted: Vec<Words> = uncounted.map(|node| phrases::name(&node.name)).collect();
+        if !uncounted.is_empty() {
+            notes.push(words!(
+                "{system} counts a new node only once it has joined, so the quorum is without {names}.",
+                system = cluster.system.name(),
+                names = phrases::all_of(uncounted)
+            ));
+        }
+        notes
+    }
+
+    /// The assumptions with a matching scope, and those that make an alternative disagree.
+    fn blame(&self, applies: &dyn Fn(Scope) -> bool, disagrees: &dyn Fn(&Alternative) -> bool) -> Doubts {
+        let scoped = self.assumed.iter().enumerate().filter(|(_, own)| applies(own.fact.scope));
+        let mut doubts = scoped.fold(0, |all, (index, _)| all | 1 << index);
+        for other in &self.alternatives {
+            if other.differs & doubts == 0 && disagrees(other) {
+                doubts |= other.differs;
+            }
+        }
+        doubts
+    }
+
+    /// The assumptions that could change whether writes are accepted, given the rule's verdict on these steps.
+    pub fn doubts(&self, steps: &[Step], verdict: Verdict) -> Doubts {
+        let writes = |verdict: Verdict| verdict.outcome(self.cluster.system).writes;
+        let applies = |scope| {
+            verdict.writes()
+                && !steps.is_empty()
+                && match scope {
+                    Scope::Nothing | Scope::Data => false,
+                    Scope::Failovers => self.rule.has_failed_over(steps),
+                    Scope::When(test) => test(self.cluster, steps),
+                    Scope::Everything => true,
+                }
+        };
+        self.blame(&applies, &|other| writes(other.rule.judge(steps).verdict) != writes(verdict))
+    }
+
+    /// The assumptions on which it depends that the last step loses no acknowledged write.
+    pub fn data_doubts(&self, steps: &[Step]) -> Doubts {
+        if self.assumed.is_empty()
+            || steps.is_empty()
+            || Risk::of(self.cluster, self.rule.as_ref(), steps) != Risk::Safe
+        {
+            return 0;
+        }
+        self.blame(&|scope| matches!(scope, Scope::Data | Scope::Everything), &|other| {
+            Risk::of(&other.cluster, other.rule.as_ref(), steps) != Risk::Safe
+        })
+    }
+
+    fn among(&self, doubts: Doubts) -> impl Iterator<Item = &Assumed<'a>> {
+        self.assumed.iter().enumerate().filter(move |(index, _)| doubts >> index & 1 == 1).map(|(_, own)| own)
+    }
+
+    /// The names of these facts.
+    pub fn names(&self, doubts: Doubts) -> Words {
+        phrases::all_of(self.among(doubts).map(|own| (own.fact.name)(own.subject)).collect())
+    }
+
+    pub fn outcome(&self, steps: &[Step]) -> Outcome {
+        let verdict = self.rule.judge(steps).verdict;
+        if self.doubts(steps, verdict) == 0 { verdict } else { Verdict::Undetermined }
+            .outcome(self.cluster.system)
+    }
+
+    pub fn assess(&self, steps: &[Step]) -> Assessment {
+        let (finding, system) = (self.rule.judge(steps), self.cluster.system);
+        let doubts = self.doubts(steps, finding.verdict);
+        let (mut outcome, mut verdict) = (finding.verdict.outcome(system), finding.verdict.words(system));
+        let mut why = phrases::then(self.rule.context(self.cluster, steps), finding.why(self.cluster, steps));
+        if doubts != 0 {
+            outcome = Verdict::Undetermined.outcome(system);
+            why = words!("If the assumptions hold, the result is “{verdict}”. {why}", verdict, why);
+            verdict = words!("depends on {facts}", facts = self.names(doubts));
+        }
+        Assessment {
+            finding,
+            outcome,
+            verdict,
+            why,
+            depends_on: self.among(doubts).map(|own| own.id.into()).collect(),
+        }
+    }
+
+    /// The effect on acknowledged writes at the start, and after each step.
+    pub fn durability_after_each(&self, steps: &[Step]) -> Vec<Durability> {
+        let (mut all, mut doubts) = (Durability::after_each(self.cluster, self.rule.as_ref(), steps), 0);
+        for (count, own) in all.iter_mut().enumerate() {
+            doubts |= self.data_doubts(&steps[..count]);
+            if own.loses == Answer::No && doubts != 0 {
+                own.loses = Answer::Depends;
+                own.verdict = words!("data loss depends on {facts}", facts = self.names(doubts));
+            }
+        }
+        all
+    }
+
+    pub fn durability(&self, steps: &[Step]) -> Durability {
+        self.durability_after_each(steps).swap_remove(steps.len())
+    }
+}

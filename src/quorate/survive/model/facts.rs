@@ -1,0 +1,124 @@
+//! Facts about a cluster that are assumed because the input did not provide them, or that the rules do not model.
+//!
+//! A cluster lists them by ID, so they survive in files and links. An ID may have a subject after a colon, as in
+//! `unused:oraclePath`.
+
+use super::check::{check_name, refusal};
+use super::{Cluster, Step, phrases};
+use crate::scenario::{Place, Refusal, Words, words};
+use serde_json::Value;
+
+/// The maximum number of assumptions of a cluster. A set of them fits in [`Doubts`].
+pub(in crate::survive) const ASSUMPTIONS_MAX: usize = Doubts::BITS as usize;
+
+/// A set of assumptions, with a bit for each.
+pub(in crate::survive) type Doubts = u64;
+
+/// The favourable results that a fact could overturn, where the rule cannot compute its effect.
+#[derive(Clone, Copy)]
+pub(in crate::survive) enum Scope {
+    Nothing,
+    /// That no acknowledged write is lost.
+    Data,
+    /// That a new primary accepts writes.
+    Failovers,
+    /// That writes are accepted after steps that pass this test.
+    When(fn(&Cluster, &[Step]) -> bool),
+    /// That writes are accepted, and that none is lost.
+    Everything,
+}
+
+/// A kind of assumption. Each function receives the subject, which may be empty.
+pub(in crate::survive) struct Fact {
+    pub id: &'static str,
+    /// A short noun phrase that can follow "depends on".
+    pub name: fn(&str) -> Words,
+    /// What is assumed, and how to provide the missing information.
+    pub assumption: fn(&str) -> Words,
+    /// Whether the fact is still unknown. An edit, such as setting an option, can settle it.
+    pub is_open: fn(&Cluster, &str) -> bool,
+    /// What else the cluster could be. Existing nodes and sites must keep their indices.
+    pub alternatives: fn(&Cluster, &str) -> Vec<Cluster>,
+    pub scope: Scope,
+}
+
+impl Fact {
+    /// An assumption that is stated but changes no result.
+    pub const fn new(id: &'static str, name: fn(&str) -> Words, assumption: fn(&str) -> Words) -> Self {
+        Self {
+            id,
+            name,
+            assumption,
+            is_open: |_, _| true,
+            alternatives: |_, _| Vec::new(),
+            scope: Scope::Nothing,
+        }
+    }
+}
+
+/// A setting or command that could change any result. Its name is the subject.
+pub(in crate::survive) const UNUSED: Fact =
+    Fact { scope: Scope::Everything, ..Fact::new("unused", phrases::name, not_modelled) };
+/// A setting that could prevent a failover.
+pub(in crate::survive) const UNUSED_FOR_FAILOVER: Fact =
+    Fact { id: "unused-for-failover", scope: Scope::Failovers, ..UNUSED };
+/// A setting that could cause data loss.
+pub(in crate::survive) const UNUSED_FOR_DATA: Fact =
+    Fact { id: "unused-for-data", scope: Scope::Data, ..UNUSED };
+
+/// The facts that apply to every system.
+const COMMON: &[Fact] = &[UNUSED, UNUSED_FOR_FAILOVER, UNUSED_FOR_DATA];
+
+fn not_modelled(name: &str) -> Words {
+    words!("Quorate does not model `{name}`, and assumes that it has no effect.", name)
+}
+
+/// One entry of [`Cluster::assumptions`].
+#[derive(Clone, Copy)]
+pub(in crate::survive) struct Assumed<'a> {
+    pub id: &'a str,
+    pub fact: &'static Fact,
+    pub subject: &'a str,
+}
+
+impl Cluster {
+    fn facts(&self) -> impl Iterator<Item = &'static Fact> {
+        self.system.profile().facts.iter().chain(COMMON)
+    }
+
+    fn assumed<'a>(&self, id: &'a str) -> Option<Assumed<'a>> {
+        let (kind, subject) = id.split_once(':').unwrap_or((id, ""));
+        self.facts().find(|fact| fact.id == kind).map(|fact| Assumed { id, fact, subject })
+    }
+
+    /// The assumptions that no edit has settled.
+    pub(super) fn open_assumptions(&self) -> Vec<Assumed<'_>> {
+        self.assumptions
+            .iter()
+            .filter_map(|id| self.assumed(id))
+            .filter(|own| (own.fact.is_open)(self, own.subject))
+            .collect()
+    }
+
+    /// A copy with one option set.
+    pub(in crate::survive) fn with_option(&self, name: &str, value: impl Into<Value>) -> Self {
+        let mut cluster = self.clone();
+        cluster.options.insert(name.into(), value.into());
+        cluster
+    }
+
+    pub(super) fn check_assumptions(&self) -> Result<(), Refusal> {
+        if self.assumptions.len() > ASSUMPTIONS_MAX {
+            let expected = words!("a list of at most {ASSUMPTIONS_MAX} items", ASSUMPTIONS_MAX);
+            return Err(refusal("assumptions", self.assumptions.len(), expected));
+        }
+        for (index, id) in self.assumptions.iter().enumerate() {
+            let path = format!("assumptions[{index}]");
+            let (kind, subject) = id.split_once(':').unwrap_or((id, id));
+            Place::named(&path, &kind.into())
+                .choice(&self.facts().map(|fact| fact.id).collect::<Vec<_>>())?;
+            check_name(subject, || path)?;
+        }
+        Ok(())
+    }
+}

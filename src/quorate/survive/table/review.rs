@@ -1,0 +1,105 @@
+//! Checks advice by recomputing the table with it applied.
+
+use super::rows::Unit;
+use super::{Advice, Row};
+use crate::scenario::{Words, words};
+use crate::survive::model::analysis::Analysis;
+use crate::survive::model::{Step, phrases};
+
+/// The number of cases in a row above which only its weakest case is recomputed.
+const CASES_MAX: usize = 10_000;
+
+/// One of the cases that a row covers.
+pub(super) struct Case<'a> {
+    row: &'a Row,
+    /// What fails; empty if the row has no other case.
+    units: Vec<&'a Unit>,
+    pub steps: Vec<Step>,
+}
+
+impl Case<'_> {
+    pub fn name(&self) -> Words {
+        if self.units.is_empty() {
+            self.row.lost.clone()
+        } else {
+            phrases::all_of(self.units.iter().map(|unit| unit.words()).collect())
+        }
+    }
+
+    fn is_single(&self) -> bool {
+        self.units.len() == 1 || self.steps.iter().any(Step::isolates)
+    }
+}
+
+/// The cases of all rows.
+pub(super) fn cases<'a>(units: &'a [Unit], rows: &'a [Row]) -> Vec<Case<'a>> {
+    let mut all = Vec::new();
+    for row in rows {
+        if !(1..=CASES_MAX).contains(&row.cases.len()) {
+            all.push(Case { row, units: Vec::new(), steps: row.steps.clone() });
+            continue;
+        }
+        for case in &row.cases {
+            let count = if case[0] == case[1] { 1 } else { 2 };
+            let units: Vec<&Unit> = case[..count].iter().map(|unit| &units[usize::from(*unit)]).collect();
+            let steps = vec![Step::lose(units.iter().flat_map(|unit| unit.losses.clone()).collect())];
+            all.push(Case { row, units, steps });
+        }
+    }
+    all
+}
+
+/// Adds what the advice makes worse. Returns `None` if the changed cluster is invalid or accepts no writes.
+pub(super) fn with_drawbacks(
+    advice: Advice,
+    analysis: &Analysis<'_>,
+    units: &[Unit],
+    rows: &[Row],
+) -> Option<Advice> {
+    let after = advice.cluster.checked_rule().ok().filter(|rule| rule.judge(&[]).verdict.writes())?;
+    let racks = advice.cluster.racks();
+    let (mut stopping, mut losing) = (Vec::new(), Vec::new());
+    for case in cases(units, rows) {
+        // The advice may have changed which nodes a rack contains.
+        let losses = |unit: &&Unit| {
+            racks
+                .iter()
+                .find(|rack| rack.name == unit.name)
+                .map_or_else(|| unit.losses.clone(), |rack| Step::of_nodes(&rack.nodes).losses)
+        };
+        let steps = if case.units.is_empty() {
+            case.steps.clone()
+        } else {
+            vec![Step::lose(case.units.iter().flat_map(losses).collect())]
+        };
+        if analysis.rule.judge(&case.steps).verdict.writes() && !after.judge(&steps).verdict.writes() {
+            stopping.push(case);
+        } else if analysis.rule.sole_holders(&case.steps).is_none() && after.sole_holders(&steps).is_some() {
+            losing.push(case);
+        }
+    }
+    let singles: Vec<Words> = stopping.iter().filter(|case| case.is_single()).map(Case::name).collect();
+    let mut drawbacks = match stopping.as_slice() {
+        [] if losing.is_empty() => words!("No row of the table gets worse."),
+        [] => Words::default(),
+        _ if !singles.is_empty() => words!(
+            "However, a single failure can then stop writes: {names}.",
+            names = phrases::one_of(singles)
+        ),
+        [only] => words!("However, losing {lost} can then stop writes.", lost = only.name()),
+        [first, ..] => words!(
+            "However, writes can then stop after some multiple failures that the cluster survives now, such as losing {lost}.",
+            lost = first.name()
+        ),
+    };
+    if let Some(case) = losing.first() {
+        drawbacks = phrases::then(
+            drawbacks,
+            words!(
+                "With this change, acknowledged writes can be lost after losing {lost}.",
+                lost = case.name()
+            ),
+        );
+    }
+    Some(Advice { text: phrases::then(advice.text, drawbacks), ..advice })
+}
