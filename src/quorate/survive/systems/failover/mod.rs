@@ -1,4 +1,4 @@
-//! A primary and its replicas, with something outside them that picks the successor.
+//! Systems with a primary, replicas, and a separate mechanism that chooses the next primary.
 //!
 //! The first server that runs is the primary. An arbiter is a sentinel, a member of Patroni's store or a Kafka
 //! controller. These clusters are small, so each case is worked out node by node, one step after the other.
@@ -18,7 +18,7 @@ use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Clause, Tally, Verdict};
 use serde_json::Value;
 
-/// What is different in each system.
+/// The system-specific part of the rule.
 pub(super) trait Controller {
     /// The state in which the cluster settles on this network.
     fn settle(&self, net: &Net, before: &State) -> State;
@@ -57,8 +57,10 @@ pub(super) trait Controller {
 pub(super) struct State {
     /// The latest primary, which may be down.
     pub primary: NodeId,
-    /// The replicas that the system takes to be in step with it.
+    /// The replicas that the system considers in sync with the primary.
     pub in_sync: NodeSet,
+    /// The servers that were registered in the store when the primary last used it.
+    pub registered: NodeSet,
     /// Whether semi-synchronous replication is off since a promotion.
     pub is_promoted: bool,
     /// The replicas that may have shared a write with the previous primary, which the present one lacks.
@@ -71,7 +73,9 @@ pub(super) struct State {
 impl State {
     /// Whether two states differ at most in how they are explained.
     fn is_like(&self, other: &Self) -> bool {
-        let key = |own: &Self| (own.primary, own.in_sync, own.is_promoted, own.lost_with, own.verdict);
+        let key = |own: &Self| {
+            (own.primary, own.in_sync, own.registered, own.is_promoted, own.lost_with, own.verdict)
+        };
         key(self) == key(other)
     }
 
@@ -95,22 +99,26 @@ pub(super) const fn tally(have: usize, all: usize, need: usize) -> Tally {
     Tally { have: have as u128, all: all as u128, need: need as u128 }
 }
 
-/// The first so many of some nodes, if there are enough.
+/// The first `count` nodes, if there are enough.
 pub(super) fn first(count: u32, nodes: NodeSet) -> Option<NodeSet> {
     (nodes.len() >= count as usize).then(|| nodes.iter().take(count as usize).collect())
 }
 
 pub(super) fn primary_stays(_: Words, Tally { have, all, need }: Tally) -> Words {
-    words!("The primary stays; it reaches {have} of {all} replicas and needs {need}", have, all, need)
+    words!(
+        "The primary does not change. It reaches {have} of {all} replicas and needs {need}",
+        have,
+        all,
+        need
+    )
 }
 
 pub(super) fn no_successor(_: Words, _: Tally) -> Words {
-    words!("No replica that may be promoted is within reach")
+    words!("No reachable replica can be promoted")
 }
 
 pub(super) fn undetermined(_: Words, _: Tally) -> Words {
     words!(
-        "Not all nodes that are left reach each other, so timing decides whether a new primary is \
-                 found and stays"
+        "Some of the remaining nodes cannot reach each other, so timing decides whether a stable primary is elected"
     )
 }

@@ -4,7 +4,7 @@ use super::tally;
 use crate::model::{NodeId, NodeSet};
 use crate::survive::model::finding::Tally;
 
-/// The nodes that run, and whom each reaches.
+/// The running nodes and their connectivity.
 pub(in crate::survive) struct Net {
     pub servers: NodeSet,
     pub arbiters: NodeSet,
@@ -55,7 +55,7 @@ impl Net {
         all
     }
 
-    /// The replicas of a primary, of which its writes need so many.
+    /// Compares a primary's replicas with the number that its writes need.
     pub fn copies(&self, replicas: NodeSet, need: u32) -> Tally {
         tally(replicas.len(), self.servers.len() - 1, need as usize)
     }

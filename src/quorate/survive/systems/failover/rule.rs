@@ -160,6 +160,7 @@ impl Failover {
         let start = State {
             primary: self.primary,
             in_sync: net.replicas(self.primary),
+            registered: net.servers.and(net.up),
             is_promoted: false,
             lost_with: None,
             verdict: Verdict::Writes,

@@ -2,12 +2,15 @@
 
 crate::model::translations!(crate::survive::systems::patroni);
 
+mod clauses;
+mod facts;
 mod import;
 mod rule;
 mod run;
+mod standbys;
 
+use super::Descriptor;
 use super::failover::Failover;
-use super::{Descriptor, failover};
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
@@ -37,17 +40,25 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             option("failsafe_mode", OptionKind::Flag),
             option("ttl", OptionKind::Number),
             option("maximum_lag_on_failover", OptionKind::Number),
+            option("synchronous_node_count", OptionKind::Number),
+            option(standbys::StandbyNames::OPTION, OptionKind::Text),
+            option("pause", OptionKind::Flag),
         ],
+        facts: facts::ALL,
         nodes_max: 16,
         ..Profile::new("postgresql-patroni", "Patroni", Design::Failover, new_rule, recovery)
     },
     formats: &[Format {
         is_part: import::is_part,
-        is_private: true,
-        ..Format::new(5, Sign::Line(import::is_list), import::read)
+        // This rank is below etcd's, because the input may include the member list of the store.
+        ..Format::new(2, Sign::Line(import::has_members), import::read)
     }],
     changes: &[],
-    model: Model { ids: failover::run::ids, ..Model::new(run::of) },
+    deployment: super::Deployment {
+        keywords: &["patroni", "spilo", "zalan.do", "crunchydata", "perconapg", "stackgres"],
+        commands: &["patronictl list", "patronictl show-config"],
+    },
+    model: Model { cast: run::cast, ..Model::new(run::of) },
 };
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
@@ -56,7 +67,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 
 fn recovery() -> Words {
     words!(
-        "If the primary is gone for good and the store works, `patronictl failover` promotes even \
-                 a standby that is not synchronous: the commits that it missed are lost."
+        "If the primary is permanently lost and the store is available, `patronictl failover` can promote a standby, even an asynchronous one. Commits that this standby has not received are lost. See https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-failover"
     )
 }

@@ -1,0 +1,282 @@
+//! The facts that a paste about Patroni may leave unknown.
+
+use super::rule::Patroni;
+use super::standbys::StandbyNames;
+use crate::model::{NodeId, NodeSet};
+use crate::scenario::words;
+use crate::survive::model::damage::Damage;
+use crate::survive::model::facts::{Fact, Scope};
+use crate::survive::model::{Cluster, Member, Step, phrases};
+use crate::survive::systems::failover::Failover;
+use serde_json::Value;
+
+pub(super) const ALL: &[Fact] = &[
+    MEMBERS,
+    SETTING,
+    INITIAL_SETTING,
+    LOCAL_SETTINGS,
+    SYNC_STANDBYS,
+    LAG,
+    STORE_HOSTS,
+    SMALL_STORE,
+    STORE_MEMBERS,
+    STORE_VOTERS,
+    SERVER_HOST,
+    SEPARATE_HOSTS,
+];
+
+pub(super) const MEMBERS: Fact = Fact {
+    alternatives: with_other_primary,
+    scope: Scope::Everything,
+    ..Fact::new(
+        "members",
+        |_| words!("the member list"),
+        |_| {
+            words!(
+                "The cluster is assumed to have one server for each `patroni.yml`, with the first as the primary. Add the output of `patronictl list`."
+            )
+        },
+    )
+};
+
+pub(super) const SETTING: Fact = Fact {
+    is_open: |cluster, name| !cluster.options.contains_key(name),
+    alternatives: with_other_values,
+    ..Fact::new("setting", phrases::name, |name| {
+        words!(
+            "`{name}` is assumed to have its default value. Add the output of `patronictl show-config`.",
+            name
+        )
+    })
+};
+
+pub(super) const INITIAL_SETTING: Fact = Fact {
+    alternatives: with_other_values,
+    ..Fact::new("initial-setting", phrases::name, |name| {
+        words!(
+            "`{name}` was read from `bootstrap.dcs`, which applies only when the cluster is created, and is assumed to be unchanged. Add the output of `patronictl show-config`.",
+            name
+        )
+    })
+};
+
+pub(super) const LOCAL_SETTINGS: Fact = Fact::new(
+    "local-settings",
+    |_| words!("the servers' local settings"),
+    |_| {
+        words!(
+            "All servers are assumed to use the pasted settings, without further local overrides. To check this, add each server's `patroni.yml`."
+        )
+    },
+);
+
+pub(super) const SYNC_STANDBYS: Fact = Fact {
+    scope: Scope::Everything,
+    ..Fact::new(
+        "sync-standbys",
+        |_| words!("the synchronous standbys"),
+        |_| {
+            words!(
+                "The roles in the member list do not match the synchronous replication settings. Patroni is assumed to have applied the settings since then. Paste the output of `patronictl list` and `patronictl show-config` again."
+            )
+        },
+    )
+};
+
+pub(super) const LAG: Fact = Fact {
+    alternatives: |cluster, name| {
+        let mut other = cluster.clone();
+        servers_named(cluster, name).into_iter().for_each(|node| other.nodes[node].lag = 1 << 32);
+        vec![other]
+    },
+    ..Fact::new(
+        "lag",
+        |name| words!("the lag of {name}", name),
+        |name| {
+            words!(
+                "The lag of {name} is assumed to be within `maximum_lag_on_failover`. The member list does not show it precisely enough, so check `pg_stat_replication`.",
+                name
+            )
+        },
+    )
+};
+
+pub(super) const STORE_HOSTS: Fact = Fact {
+    is_open: |cluster, _| !unplaced(cluster).is_empty(),
+    scope: Scope::When(|cluster, steps| may_lose_store(cluster, steps, 1)),
+    ..Fact::new(
+        "store-hosts",
+        |_| words!("the store's hosts"),
+        |_| {
+            words!(
+                "The input does not show which store members share a host with a database. The store is assumed to run on separate hosts, or else to be spread across the database hosts. Add the output of `etcdctl member list` with addresses of the same kind as in `patronictl list`, or set each store member's `host`."
+            )
+        },
+    )
+};
+
+pub(super) const SMALL_STORE: Fact = Fact {
+    is_open: |cluster, _| {
+        cluster.nodes.iter().filter(|node| node.arbiter).count() == 1 && !unplaced(cluster).is_empty()
+    },
+    scope: Scope::When(|cluster, steps| may_lose_store(cluster, steps, 0)),
+    ..Fact::new(
+        "small-store",
+        |_| words!("the store's size and hosts"),
+        |_| {
+            words!(
+                "The input lists fewer than three store addresses, which may be on database hosts. The store is assumed to survive the loss of those hosts. Add the output of `etcdctl member list`, or add the store's members as arbiters, each with its `host`."
+            )
+        },
+    )
+};
+
+pub(super) const STORE_MEMBERS: Fact = Fact {
+    alternatives: with_larger_store,
+    ..Fact::new(
+        "store-members",
+        |_| words!("the store's members"),
+        |_| {
+            words!(
+                "The store addresses in `patroni.yml` are assumed to be all of its voting members, and not proxies. For etcd, add the output of `etcdctl member list`."
+            )
+        },
+    )
+};
+
+pub(super) const STORE_VOTERS: Fact = Fact {
+    scope: Scope::Everything,
+    ..Fact::new(
+        "store-voters",
+        |_| words!("the store's voters"),
+        |_| {
+            words!(
+                "The listed etcd members are assumed to be the voters of this cluster's store. Paste one unedited output of `etcdctl member list -w json`."
+            )
+        },
+    )
+};
+
+pub(super) const SERVER_HOST: Fact = Fact {
+    is_open: |cluster, name| {
+        servers_named(cluster, name).iter().any(|node| cluster.nodes[*node].host.is_empty())
+    },
+    alternatives: with_shared_host,
+    ..Fact::new(
+        "server-host",
+        |name| words!("the host of {name}", name),
+        |name| {
+            words!(
+                "The address of {name} cannot be compared with that of the primary. It is assumed not to share a host with another database. Set its `host` to confirm or change this.",
+                name
+            )
+        },
+    )
+};
+
+pub(super) const SEPARATE_HOSTS: Fact = Fact::new(
+    "separate-hosts",
+    |_| words!("shared hosts"),
+    |_| {
+        words!(
+            "Different addresses are assumed to belong to different machines. If nodes share a machine, give them the same `host`."
+        )
+    },
+);
+
+fn servers(cluster: &Cluster) -> Vec<usize> {
+    (0..cluster.nodes.len()).filter(|node| !cluster.nodes[*node].arbiter).collect()
+}
+
+/// The server with this name. If it has been renamed, it could be any server.
+fn servers_named(cluster: &Cluster, name: &str) -> Vec<usize> {
+    cluster
+        .nodes
+        .iter()
+        .position(|node| node.name == name)
+        .map_or_else(|| servers(cluster), |node| vec![node])
+}
+
+/// One server for each database host that has no known store member.
+fn hosts_without_store(cluster: &Cluster) -> Vec<usize> {
+    let is_first = |node: &usize| {
+        cluster.on_machine_of(*node).iter().all(|own| own >= node && !cluster.nodes[*own].arbiter)
+    };
+    servers(cluster).into_iter().filter(is_first).collect()
+}
+
+/// The store members that have no `host`.
+fn unplaced(cluster: &Cluster) -> NodeSet {
+    super::standbys::select(&cluster.nodes, &|node| node.arbiter && node.host.is_empty())
+}
+
+/// Whether the primary could lose the store if its unplaced members were on the database hosts. A store whose members
+/// are unknown tolerates the loss of `tolerated` hosts, provided that there are at least three.
+fn may_lose_store(cluster: &Cluster, steps: &[Step], tolerated: usize) -> bool {
+    // The host of a stopped database can still run a store member.
+    let mut running = cluster.clone();
+    running.nodes.iter_mut().for_each(|node| node.started |= !node.arbiter);
+    let [Ok(rule), Ok(machines)] = [cluster, &running].map(|own| Failover::new(own, Patroni::new)) else {
+        return true;
+    };
+    let (net, hosts) = (machines.net(&Damage::of(steps)), hosts_without_store(cluster));
+    let reach = net.reach(NodeId::at(rule.primaries(steps)[steps.len()]));
+    let lost = hosts.iter().filter(|node| !reach.contains(NodeId::at(**node))).count();
+    if net.arbiters.len() == 1 {
+        return lost > if hosts.len() < 3 { 0 } else { tolerated };
+    }
+    let lost = lost.min(reach.and(unplaced(cluster)).len());
+    lost > 0 && reach.and(net.arbiters).len() - lost <= net.arbiters.len() / 2
+}
+
+fn with_other_values(cluster: &Cluster, name: &str) -> Vec<Cluster> {
+    let standbys = cluster.nodes.iter().filter(|node| node.started && !node.arbiter).count().max(2) - 1;
+    // The default comes first.
+    let values: Vec<Value> = match name {
+        "synchronous_mode" => vec!["off".into(), "on".into()],
+        "synchronous_commit" => vec!["on".into(), "local".into()],
+        "synchronous_node_count" => vec![1.into(), standbys.into()],
+        "maximum_lag_on_failover" => vec![(1 << 20).into(), 0.into(), u32::MAX.into()],
+        StandbyNames::OPTION => vec!["".into(), format!("{standbys} (*)").into()],
+        _ => vec![false.into(), true.into()],
+    };
+    let current = cluster.options.get(name).unwrap_or(&values[0]);
+    values
+        .iter()
+        .filter(|value| *value != current)
+        .map(|value| cluster.with_option(name, value.clone()))
+        .collect()
+}
+
+/// The cluster if its primary and a standby are among the servers that the input does not mention.
+fn with_other_primary(cluster: &Cluster, _: &str) -> Vec<Cluster> {
+    let mut other = cluster.with_option(StandbyNames::OPTION, "");
+    other.nodes.iter_mut().for_each(|node| node.started &= node.arbiter);
+    vec![other.add(None).add(None)]
+}
+
+/// The cluster with more store members, either on database hosts or on separate hosts.
+fn with_larger_store(cluster: &Cluster, _: &str) -> Vec<Cluster> {
+    let with = |hosts: &[Option<&Member>]| {
+        let mut other = cluster.clone();
+        for server in hosts {
+            let (host, site) = server.map(|own| (own.machine().to_owned(), own.site)).unwrap_or_default();
+            other.nodes.push(Member { arbiter: true, host, site, ..Member::new(other.fresh_name("store-")) });
+        }
+        other
+    };
+    let hosts: Vec<_> =
+        hosts_without_store(cluster).into_iter().map(|node| cluster.nodes.get(node)).collect();
+    hosts.chunks(2).chain([&[None, None][..]]).map(with).collect()
+}
+
+fn with_shared_host(cluster: &Cluster, name: &str) -> Vec<Cluster> {
+    let beside = |server: usize| {
+        let mut other = cluster.clone();
+        for node in servers_named(cluster, name).into_iter().flat_map(|node| cluster.on_machine_of(node)) {
+            other.nodes[node].host = cluster.nodes[server].machine().into();
+        }
+        other
+    };
+    servers(cluster).into_iter().filter(|server| cluster.nodes[*server].name != name).map(beside).collect()
+}

@@ -1,0 +1,135 @@
+//! Separates the output of `patronictl show-config` from each `patroni.yml`, even if they were concatenated.
+
+use super::yaml::{self, Block};
+use crate::scenario::{Refusal, words};
+use crate::survive::input::Report;
+use crate::survive::input::settings::refuse;
+use crate::survive::input::source::Line;
+
+/// The top-level keys of `patroni.yml`, apart from `postgresql`.
+const LOCAL: &str = "scope name namespace log restapi ctl bootstrap watchdog tags citus etcd etcd3 consul zookeeper \
+    exhibitor kubernetes raft thread_pool_size thread_stack_size";
+/// The keys under `postgresql` that identify a `patroni.yml`.
+const LOCAL_POSTGRESQL: &str = "listen connect_address data_dir authentication";
+/// The keys that nearly every dynamic configuration has.
+const TIMEOUTS: &str = "ttl loop_wait retry_timeout";
+/// The other top-level keys of the dynamic configuration.
+const DYNAMIC: &str = "postgresql pause failsafe_mode synchronous_mode synchronous_mode_strict synchronous_node_count \
+    synchronous_cross_site maximum_lag_on_failover maximum_lag_on_syncnode max_timelines_history check_timeline \
+    primary_start_timeout primary_stop_timeout master_start_timeout master_stop_timeout primary_race_backoff \
+    standby_cluster slots ignore_slots member_slots_ttl";
+/// Keys that are at the top level only if the indentation has been lost.
+const NESTED: &str =
+    "dcs parameters connect_address nofailover nosync synchronous_commit synchronous_standby_names";
+
+fn is_in(list: &str, key: &str) -> bool {
+    list.split(' ').any(|own| own == key)
+}
+
+pub(super) struct Setting<'a> {
+    pub line: Line<'a>,
+    /// The keys, joined by dots.
+    pub path: String,
+    pub value: String,
+}
+
+impl Setting<'_> {
+    pub fn text(&self) -> &str {
+        yaml::unquoted(&self.value)
+    }
+}
+
+#[derive(Default)]
+pub(super) struct File<'a> {
+    keys: Vec<&'a str>,
+    pub settings: Vec<Setting<'a>>,
+}
+
+impl<'a> File<'a> {
+    pub fn get(&self, path: &str) -> Option<&Setting<'a>> {
+        self.settings.iter().rfind(|own| own.path == path)
+    }
+
+    pub fn text(&self, path: &str) -> &str {
+        self.get(path).map_or("", Setting::text)
+    }
+
+    fn add(&mut self, block: &Block<'a>) {
+        self.keys.push(block.key);
+        for entry in &block.entries {
+            entry.flatten(&mut |path, value| {
+                if !["", "null", "~", "{}"].contains(&value) {
+                    self.settings.push(Setting { line: entry.line, path, value: value.into() });
+                }
+            });
+        }
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Files<'a> {
+    /// The output of `patronictl show-config`.
+    pub dynamic: Option<File<'a>>,
+    /// Each `patroni.yml`.
+    pub local: Vec<File<'a>>,
+}
+
+fn is_local(block: &Block<'_>) -> bool {
+    let mut keys = block.entries.iter().filter_map(|entry| entry.path.get(1));
+    is_in(LOCAL, block.key) || block.key == "postgresql" && keys.any(|key| is_in(LOCAL_POSTGRESQL, key))
+}
+
+/// Whether a text contains a `patroni.yml`.
+pub(super) fn has_local(text: &str) -> bool {
+    let is_sign =
+        |block: &&Block<'_>| is_in("scope restapi bootstrap postgresql", block.key) && is_local(block);
+    (text.contains("restapi:") || text.contains("scope:"))
+        && yaml::blocks(text).iter().filter(is_sign).count() > 1
+}
+
+pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Files<'a>, Refusal> {
+    let (mut blocks, mut files) = (yaml::blocks(text), Files::default());
+    if let Some(block) = blocks.iter().find(|block| is_in(NESTED, block.key)) {
+        return Err(refuse(block.lines[0], words!("indented below its parent key, as in the original YAML")));
+    }
+    blocks.retain(|block| [LOCAL, TIMEOUTS, DYNAMIC].iter().any(|list| is_in(list, block.key)));
+    blocks.iter().flat_map(|block| &block.lines).for_each(|line| report.account(*line));
+    let pasted: Vec<_> =
+        blocks.chunk_by(|a, b| report.file_of(a.lines[0]) == report.file_of(b.lines[0])).collect();
+    for blocks in pasted {
+        files.add(blocks, report);
+    }
+    let mut scopes = files.local.iter().filter_map(|file| file.get("scope"));
+    if let Some(other) = scopes.next().and_then(|first| scopes.find(|own| own.text() != first.text())) {
+        return Err(refuse(other.line, words!("the same `scope` as in the first `patroni.yml`")));
+    }
+    Ok(files)
+}
+
+impl<'a> Files<'a> {
+    /// Adds the blocks of one pasted text. A repeated key starts another file.
+    fn add(&mut self, blocks: &[Block<'a>], report: &mut Report) {
+        let runs: Vec<_> = blocks.chunk_by(|a, b| is_local(a) == is_local(b)).collect();
+        let mut local = File::default();
+        for (index, run) in runs.iter().enumerate() {
+            let is_inside =
+                index > 0 && runs.get(index + 1).is_some_and(|next| !local.keys.contains(&next[0].key));
+            let is_dynamic =
+                runs.len() == 1 || !is_inside && run.iter().any(|block| is_in(TIMEOUTS, block.key));
+            for block in *run {
+                let line = block.lines[0].number;
+                if is_local(block) || !is_dynamic && block.key == "postgresql" {
+                    if local.keys.contains(&block.key) {
+                        self.local.push(std::mem::take(&mut local));
+                    }
+                    local.add(block);
+                } else if is_dynamic {
+                    self.dynamic.get_or_insert_default().add(block);
+                } else {
+                    report.notes.push(words!("Line {line}: `{name}` was not used, because it appears to be at the top level of `patroni.yml`, where Patroni ignores it.", line, name = block.key));
+                }
+            }
+        }
+        self.local.extend((!local.keys.is_empty()).then_some(local));
+    }
+}

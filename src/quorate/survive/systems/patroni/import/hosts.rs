@@ -1,0 +1,198 @@
+//! Finds the store's members, and the nodes that share a machine. Addresses are only compared, and never stored.
+
+use super::super::facts;
+use super::files::{File, Files};
+use super::list::Row;
+use crate::scenario::Refusal;
+use crate::survive::input::settings::switch;
+use crate::survive::input::{Report, names};
+use crate::survive::model::Member;
+use crate::survive::model::facts::UNUSED;
+use crate::survive::systems::etcd;
+use std::net::IpAddr;
+
+/// The settings that contain addresses of the store.
+const ENDPOINTS: [&str; 11] = [
+    "etcd.host",
+    "etcd.hosts",
+    "etcd.url",
+    "etcd3.host",
+    "etcd3.hosts",
+    "etcd3.url",
+    "zookeeper.hosts",
+    "raft.self_addr",
+    "raft.partner_addrs",
+    "consul.host",
+    "consul.url",
+];
+
+/// The host part of an address or URL.
+fn host(address: &str) -> String {
+    let rest = address
+        .rsplit("://")
+        .next()
+        .and_then(|rest| rest.rsplit('@').next()?.split('/').next())
+        .unwrap_or_default();
+    let is_bare = rest.ends_with(']') || rest.parse::<IpAddr>().is_ok();
+    let host = rest
+        .rsplit_once(':')
+        .filter(|_| !is_bare)
+        .map_or(rest, |(host, _)| host)
+        .trim_matches(['[', ']', '.']);
+    match host.parse::<IpAddr>().map_or_else(|_| host.to_lowercase(), |ip| ip.to_string()).as_str() {
+        "127.0.0.1" | "::1" => "localhost".into(),
+        "0.0.0.0" | "::" => String::new(),
+        host => host.into(),
+    }
+}
+
+/// Only hosts of the same kind can be told apart.
+#[derive(PartialEq)]
+enum Kind {
+    Local,
+    Ip { is_v4: bool },
+    Name,
+}
+
+fn kind(host: &str) -> Kind {
+    let name = if host == "localhost" { Kind::Local } else { Kind::Name };
+    host.parse::<IpAddr>().map_or(name, |ip| Kind::Ip { is_v4: ip.is_ipv4() })
+}
+
+/// What is known about the machine of a node.
+struct Machine {
+    /// The node's name, which is often its host name.
+    name: String,
+    hosts: Vec<String>,
+}
+
+impl Machine {
+    fn new(name: &str, addresses: &[&str]) -> Self {
+        let mut hosts: Vec<_> = addresses.iter().map(|own| host(own)).filter(|own| !own.is_empty()).collect();
+        if hosts.iter().any(|own| own != "localhost") {
+            hosts.retain(|own| own != "localhost");
+        }
+        Self { name: name.to_lowercase(), hosts }
+    }
+
+    fn is_same(&self, other: &Self) -> bool {
+        let is_short = |short: &str, full: &str| {
+            kind(full) == Kind::Name && full.strip_prefix(short).is_some_and(|domain| domain.starts_with('.'))
+        };
+        self.hosts.iter().chain([&self.name]).filter(|a| !a.is_empty()).any(|a| {
+            other.hosts.iter().chain([&other.name]).any(|b| a == b || is_short(a, b) || is_short(b, a))
+        })
+    }
+
+    fn is_comparable(&self, other: &Self) -> bool {
+        self.is_same(other) || self.hosts.iter().any(|a| other.hosts.iter().any(|b| kind(a) == kind(b)))
+    }
+}
+
+/// The distinct store addresses in the files. Stops counting far above the size of any real store.
+fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
+    let settings =
+        files.iter().flat_map(|file| &file.settings).filter(|own| ENDPOINTS.contains(&own.path.as_str()));
+    let mut all = Vec::new();
+    for item in settings.flat_map(|own| own.value.split([',', ' ', '\t', '"', '\''])) {
+        let item = if item.contains("]:") { item } else { item.trim_matches(['[', ']']) };
+        let item = item.rsplit("://").next().unwrap_or(item);
+        if item.contains(char::is_alphanumeric) && !all.contains(&item) && all.len() < 64 {
+            all.push(item);
+        }
+    }
+    all
+}
+
+/// The store's voting members. Empty if they are unknown.
+fn store(
+    text: &str,
+    files: &Files<'_>,
+    servers: &[Machine],
+    report: &mut Report,
+) -> Result<Vec<(Member, Machine)>, Refusal> {
+    let settings = || files.local.iter().flat_map(|file| &file.settings);
+    let uses = |store: &str| settings().any(|own| own.path.starts_with(store));
+    // With these settings, Patroni does not discover the other etcd members.
+    for own in settings().filter(|own| own.path.starts_with("etcd") && switch(&own.value) != Some(false)) {
+        if let Some((_, name @ ("proxy" | "use_proxies"))) = own.path.split_once('.') {
+            report.assume(&UNUSED, name);
+        }
+    }
+    let is_other = ["consul.", "zookeeper.", "exhibitor.", "kubernetes.", "raft."].into_iter().any(uses);
+    let known = report.assumptions.len();
+    let mut listed = if is_other { Vec::new() } else { etcd::members_with_urls(text, report)? };
+    // The IDs of etcd's own assumptions are not valid in a Patroni cluster.
+    if !report.assumptions.split_off(known).is_empty() {
+        report.assume(&facts::STORE_VOTERS, "");
+    }
+    listed.sort_by_cached_key(|(node, _)| {
+        node.name.trim_start_matches(|c: char| !c.is_ascii_digit()).parse().unwrap_or(u64::MAX)
+    });
+    listed.retain(|(node, _)| !node.learner);
+    if !listed.is_empty() {
+        let machine = |node: &Member, urls: &[String]| {
+            Machine::new(&node.name, &urls.iter().map(String::as_str).collect::<Vec<_>>())
+        };
+        return Ok(listed.iter().map(|(node, urls)| (node.clone(), machine(node, urls))).collect());
+    }
+    let machines: Vec<_> = endpoints(&files.local).into_iter().map(|own| Machine::new("", &[own])).collect();
+    // A Consul address is that of an agent, which need not be a server.
+    if machines.len() >= 3 && !uses("consul.") {
+        report.assume(&facts::STORE_MEMBERS, "");
+        let stem = if is_other { "store" } else { "etcd" };
+        return Ok((1..).map(|number| Member::new(format!("{stem}-{number}"))).zip(machines).collect());
+    }
+    let may_share = |own: &Machine| {
+        own.hosts != ["localhost"]
+            && servers.iter().any(|server| own.is_same(server) || !own.is_comparable(server))
+    };
+    let may_be_small = machines.len() < 3 && machines.iter().any(may_share);
+    report.assume(if may_be_small { &facts::SMALL_STORE } else { &facts::STORE_HOSTS }, "");
+    Ok(Vec::new())
+}
+
+/// Adds the store's members to the servers, and sets the `host` of each node that shares a machine.
+pub(super) fn place(
+    nodes: &mut Vec<Member>,
+    rows: &[Row<'_>],
+    files: &Files<'_>,
+    text: &str,
+    report: &mut Report,
+) -> Result<(), Refusal> {
+    let machine = |row: &Row<'_>| {
+        let file = files.local.iter().find(|file| file.text("name") == row.name());
+        let address = |path| file.map_or("", |file| file.text(path));
+        Machine::new(
+            row.name(),
+            &[row.get("Host"), address("restapi.connect_address"), address("raft.self_addr")],
+        )
+    };
+    let mut machines: Vec<Machine> = rows.iter().map(machine).collect();
+    let mut taken = nodes.iter().map(|node| node.name.clone()).collect();
+    for (node, machine) in store(text, files, &machines, report)? {
+        let is_taken = nodes.iter().any(|other| other.name.eq_ignore_ascii_case(&node.name));
+        let name = names::unique(
+            &if is_taken { format!("etcd-{}", node.name) } else { node.name.clone() },
+            &mut taken,
+        );
+        nodes.push(Member { arbiter: true, name, ..node });
+        machines.push(machine);
+    }
+    super::check_size(nodes.len())?;
+    for (index, own) in machines.iter().enumerate().skip(1) {
+        if let Some(other) = machines[..index].iter().position(|other| own.is_same(other)) {
+            nodes[index].host = nodes[other].machine().to_owned();
+        } else if index < rows.len() && !own.is_comparable(&machines[0]) {
+            report.assume(&facts::SERVER_HOST, &nodes[index].name);
+        } else if index >= rows.len()
+            && machines[..rows.len()].iter().any(|server| !own.is_comparable(server))
+        {
+            let is_single = machines.len() == rows.len() + 1;
+            report.assume(if is_single { &facts::SMALL_STORE } else { &facts::STORE_HOSTS }, "");
+        } else {
+            report.assume(&facts::SEPARATE_HOSTS, "");
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,186 @@
+//! Reads the output of `patronictl list` and `patronictl topology` in each of their formats.
+
+use super::yaml;
+use crate::scenario::{Refusal, words};
+use crate::survive::input::settings::refuse;
+use crate::survive::input::source::{Line, lines};
+use crate::survive::input::{Report, json};
+use serde_json::Value;
+
+const BARS: [char; 2] = ['|', '│'];
+
+/// A member, as it is listed.
+pub(super) struct Row<'a> {
+    pub line: Line<'a>,
+    /// The column names and values. `Tags` and `Lag` can occur more than once.
+    pub cells: Vec<(String, String)>,
+}
+
+impl Row<'_> {
+    pub fn get(&self, column: &str) -> &str {
+        self.cells.iter().find(|(name, _)| name == column).map_or("", |(_, value)| value)
+    }
+
+    pub fn name(&self) -> &str {
+        self.get("Member").trim_start_matches(['+', ' '])
+    }
+
+    pub fn tag(&self, name: &str) -> Option<&str> {
+        let cells = self.cells.iter().filter(|(column, _)| column == "Tags");
+        cells.flat_map(|(_, cell)| yaml::pairs(cell)).find(|(key, _)| *key == name).map(|(_, value)| value)
+    }
+
+    /// The smaller of the receive lag and the replay lag, which is the one that counts in a failover.
+    pub fn lag_mb(&self) -> Option<u32> {
+        let cells = self.cells.iter().filter(|(column, _)| column.contains("Lag"));
+        cells.filter_map(|(_, cell)| cell.trim_end_matches(".0").parse().ok()).min()
+    }
+}
+
+pub(super) struct List<'a> {
+    pub start: Line<'a>,
+    pub rows: Vec<Row<'a>>,
+    /// Whether the cluster is in maintenance mode. Only the table format shows this.
+    pub is_paused: Option<bool>,
+}
+
+/// The cells between bars or tabs, with single spaces.
+fn cells(text: &str) -> Vec<String> {
+    let separators: &[char] = if text.contains(BARS) { &BARS } else { &['\t'] };
+    text.strip_prefix(BARS).unwrap_or(text).split_terminator(separators).map(single_spaced).collect()
+}
+
+fn single_spaced(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn is_header(text: &str) -> bool {
+    ["Member", "Role", "State"]
+        .iter()
+        .all(|name| text.contains(name) && cells(text).iter().any(|cell| cell == name))
+}
+
+/// Whether a text contains a member list.
+pub(super) fn has_list(text: &str) -> bool {
+    [["\"Member\":", "\"Role\":"], ["- Cluster: ", " Member: "]]
+        .iter()
+        .any(|signs| signs.iter().all(|sign| text.contains(sign)))
+        || lines(text).any(|line| is_header(line.text))
+}
+
+/// Reads the last list. Also returns the text with the lines of all lists blanked.
+pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<(Option<List<'a>>, String), Refusal> {
+    let (all, mut rest): (Vec<_>, Vec<_>) = (lines(text).collect(), text.lines().collect());
+    let (mut lists, mut index): (Vec<List<'a>>, _) = (Vec::new(), 0);
+    while let Some(&start) = all.get(index) {
+        let (mut list, tail) = (List { start, rows: Vec::new(), is_paused: None }, &all[index..]);
+        let is_json = start.text.starts_with("[{") || start.text == "[";
+        let words = single_spaced(start.text);
+        let used = if is_header(start.text) {
+            list.read_table(tail)?
+        } else if is_json
+            && tail
+                .iter()
+                .take(if start.text == "[" { 6 } else { 1 })
+                .any(|line| line.text.contains("\"Member\":"))
+        {
+            list.read_json(tail)?
+        } else if words.starts_with("- Cluster: ") {
+            list.read_yaml(tail, &rest)
+        } else if let Some(last) = lists.last_mut().filter(|_| words.starts_with("Maintenance mode: on")) {
+            last.is_paused = Some(true);
+            vec![start]
+        } else {
+            Vec::from_iter((words.starts_with(['+', '┌']) && words.contains("luster: ")).then_some(start))
+        };
+        for line in &used {
+            report.account(*line);
+            rest[line.number - 1] = "";
+        }
+        index += tail.iter().take_while(|line| line.number <= used.last().unwrap_or(&start).number).count();
+        lists.extend((is_header(start.text) || !list.rows.is_empty()).then_some(list));
+    }
+    if let [_, .., last] = &lists[..] {
+        report.notes.push(words!(
+            "Line {line}: the input has several member lists, and only this last one is used.",
+            line = last.start.number
+        ));
+    }
+    Ok((lists.pop(), rest.join("\n")))
+}
+
+/// Each reader starts at the first of the given lines, and returns the lines that it has used.
+impl<'a> List<'a> {
+    fn read_table(&mut self, lines: &[Line<'a>]) -> Result<Vec<Line<'a>>, Refusal> {
+        let (columns, has_bars, mut used) =
+            (cells(self.start.text), self.start.text.contains(BARS), vec![self.start]);
+        self.is_paused = has_bars.then_some(false);
+        for &line in &lines[1..] {
+            let row = cells(line.text);
+            let is_row = row.len() > 2 && line.text.contains(BARS) == has_bars
+                || has_bars && line.text.starts_with(BARS);
+            let is_other_table = is_header(line.text) || row.iter().any(|cell| cell == "ID");
+            let is_other_text = yaml::pair(line.text).is_some()
+                || line.text.contains("mode:")
+                || line.text.starts_with(['[', '{']);
+            if is_other_table
+                || is_other_text
+                || !is_row && (line.is_prompt() || line.text.contains([':', ',']))
+            {
+                break;
+            } else if !is_row || line.text.starts_with('#') || !line.text.contains(char::is_alphanumeric) {
+                continue;
+            } else if row.len() > columns.len() || has_bars && row.len() < columns.len() {
+                return Err(refuse(line, words!("a complete row of the table")));
+            }
+            let row = Row { line, cells: columns.iter().cloned().zip(row).collect() };
+            match self.rows.last_mut() {
+                // Each further tag has its own row.
+                Some(last) if row.name().is_empty() && row.get("Role").is_empty() => {
+                    last.cells.extend(row.cells)
+                }
+                Some(_) | None => self.rows.push(row),
+            }
+            used.push(line);
+        }
+        Ok(used)
+    }
+
+    fn read_json(&mut self, lines: &[Line<'a>]) -> Result<Vec<Line<'a>>, Refusal> {
+        let used = lines
+            .split_inclusive(|line| line.text.ends_with("}]") || line.text == "]")
+            .next()
+            .unwrap_or(lines);
+        let text: String = used.iter().map(|line| line.text).collect();
+        let members = json::parse(&text, 0)
+            .map_err(|_| refuse(self.start, words!("the start of a complete JSON member list")))?;
+        let cell = |(name, value): (&String, &Value)| {
+            (name.clone(), value.as_str().map_or_else(|| value.to_string(), str::to_owned))
+        };
+        for member in json::items(&members) {
+            self.rows.push(Row {
+                line: self.start,
+                cells: member.as_object().into_iter().flatten().map(cell).collect(),
+            });
+        }
+        Ok(used.to_vec())
+    }
+
+    fn read_yaml(&mut self, lines: &[Line<'a>], untrimmed: &[&str]) -> Vec<Line<'a>> {
+        let indent = |line: Line<'_>| untrimmed[line.number - 1].find(|c: char| !c.is_whitespace());
+        let (mut used, outer) = (Vec::new(), indent(self.start));
+        for &line in lines {
+            if line.text.starts_with("- Cluster:") {
+                self.rows.push(Row { line, cells: Vec::new() });
+            } else if let Some(row) = self.rows.last_mut().filter(|_| indent(line) > outer) {
+                let column = line.text.split_once(':').filter(|_| line.text.starts_with(char::is_uppercase));
+                let (name, value) = column.unwrap_or(("Tags", line.text));
+                row.cells.push((name.into(), yaml::unquoted(value.trim()).into()));
+            } else {
+                break;
+            }
+            used.push(line);
+        }
+        used
+    }
+}

@@ -1,0 +1,131 @@
+//! Reads the subset of YAML that Patroni's configuration uses, from a text that also contains other output.
+
+use crate::survive::input::source::Line;
+
+/// The maximum nesting depth that is tracked.
+const DEPTH_MAX: usize = 12;
+
+/// A key with its value, or a list item under the key of its list.
+pub(super) struct Entry<'a> {
+    pub line: Line<'a>,
+    /// The keys from the top level down.
+    pub path: Vec<&'a str>,
+    /// The value, with its quotes but without a comment.
+    pub value: String,
+}
+
+/// A top-level key and everything below it.
+pub(super) struct Block<'a> {
+    pub key: &'a str,
+    pub lines: Vec<Line<'a>>,
+    pub entries: Vec<Entry<'a>>,
+}
+
+pub(super) fn unquoted(text: &str) -> &str {
+    ['"', '\''].into_iter().find_map(|quote| text.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(text)
+}
+
+/// Splits `key: value`.
+pub(super) fn pair(text: &str) -> Option<(&str, &str)> {
+    let (key, value) = text.split_once(':')?;
+    let name = unquoted(key.trim());
+    let is_key = !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-.<".contains(c));
+    (is_key && (value.is_empty() || value.starts_with([' ', '\t']) || key.ends_with('"')))
+        .then(|| (name, value.trim()))
+}
+
+/// The pairs of `{a: 1, b: 2}`. The braces are optional.
+pub(super) fn pairs(text: &str) -> Vec<(&str, &str)> {
+    let inner = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(text);
+    let (mut depth, mut quote) = (0, None);
+    let is_separator = |c| {
+        match (quote, c) {
+            (Some(open), _) if open == c => quote = None,
+            (None, '"' | '\'') => quote = Some(c),
+            (None, '{' | '[') => depth += 1,
+            (None, '}' | ']') => depth -= 1,
+            _ => {}
+        }
+        c == ',' && depth == 0 && quote.is_none()
+    };
+    inner.split(is_separator).filter_map(pair).collect()
+}
+
+fn without_comment(text: &str) -> &str {
+    let comment = text.match_indices('#').find(|(at, _)| *at == 0 || text[..*at].ends_with([' ', '\t']));
+    comment.map_or(text, |(at, _)| text[..at].trim_end())
+}
+
+pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
+    let mut blocks: Vec<Block<'_>> = Vec::new();
+    // The enclosing keys, each with its indentation.
+    let mut open: Vec<(usize, &str)> = Vec::new();
+    for (raw, number) in text.lines().zip(1..) {
+        let (line, indent) = (Line { number, text: raw.trim() }, raw.len() - raw.trim_start().len());
+        let content = without_comment(line.text);
+        if content.is_empty() {
+            continue;
+        }
+        let item = content.strip_prefix('-').filter(|rest| rest.starts_with([' ', '\t'])).map(str::trim);
+        if let Some(block) = blocks.last_mut().filter(|_| open.last().is_some_and(|(own, _)| *own < indent))
+            && let Some(last) = block.entries.last_mut()
+        {
+            let is_unfinished = last.value.starts_with(['|', '>'])
+                || last.value.starts_with('{') && !last.value.ends_with('}');
+            let is_text = item.is_none() && pair(content).is_none() && !content.contains(": ");
+            if is_unfinished
+                || is_text && !last.value.is_empty()
+                || content.starts_with(['"', '\'', '[', '{']) && pair(content).is_none()
+            {
+                last.value.extend([if last.value.is_empty() { "" } else { " " }, content]);
+                block.lines.push(line);
+                continue;
+            }
+            // A key with a value has no children, whatever the indentation.
+            if item.is_none()
+                && !last.value.is_empty()
+                && !last.value.starts_with('&')
+                && !last.line.text.starts_with('-')
+            {
+                open.pop();
+            }
+        }
+        open.retain(|(own, _)| *own < indent + usize::from(item.is_some()));
+        open.truncate(DEPTH_MAX);
+        let value = match (item, pair(content)) {
+            (Some(item), _) if !open.is_empty() => item,
+            (None, Some((key, value))) => {
+                if open.is_empty() {
+                    blocks.push(Block { key, lines: Vec::new(), entries: Vec::new() });
+                }
+                open.push((indent, key));
+                value
+            }
+            _ => continue,
+        };
+        if let Some(block) = blocks.last_mut() {
+            block.lines.push(line);
+            block.entries.push(Entry {
+                line,
+                path: open.iter().map(|(_, key)| *key).collect(),
+                value: value.into(),
+            });
+        }
+    }
+    blocks
+}
+
+impl Entry<'_> {
+    /// Calls `visit` with the dotted path and the value of this entry, or of each entry in its flow mapping.
+    pub fn flatten(&self, visit: &mut dyn FnMut(String, &str)) {
+        let mut pending = vec![(self.path.clone(), self.value.as_str())];
+        while let Some((path, value)) = pending.pop() {
+            let inner =
+                if value.starts_with('{') && path.len() < DEPTH_MAX { pairs(value) } else { Vec::new() };
+            if inner.is_empty() {
+                visit(path.join("."), value);
+            }
+            pending.extend(inner.into_iter().map(|(key, value)| ([&path[..], &[key]].concat(), value)));
+        }
+    }
+}
