@@ -1,3 +1,5 @@
 //! What real clusters survive.
 
 mod oracle;
+mod real_patroni;
+mod real_redis;

@@ -1,7 +1,8 @@
-//! MySQL with semi-synchronous replication. Nothing fails over by itself: an operator is taken to promote the most
+//! MySQL with semi-synchronous replication. It has no automatic failover, so an operator is assumed to promote the most
 //! advanced replica when none reaches the source.
 
-use crate::model::NodeSet;
+use super::{COUNT, ENABLED, TIMEOUT, WAIT_NO_REPLICA, WAIT_POINT};
+use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::Cluster;
 use crate::survive::model::durability::Remedy;
@@ -9,26 +10,46 @@ use crate::survive::model::finding::{Tally, Verdict};
 use crate::survive::model::options::Options;
 use crate::survive::systems::failover::{Controller, Net, State, first, no_successor, primary_stays, tally};
 
-/// A time-out of an hour outlasts what the table asks about.
+/// A timeout of an hour or more is treated as infinite.
 const NEVER_MS: u32 = 3_600_000;
 
 pub(super) struct MySql {
     /// The replicas that a commit waits for; 0 without semi-synchronous replication.
     pub count: u32,
-    /// `None` if the wait does not time out.
+    /// `None` if the source never falls back to asynchronous replication.
     pub timeout_ms: Option<u32>,
+    /// Whether the source keeps waiting when too few replicas are connected.
+    waits_alone: bool,
+    waits_after_commit: bool,
+    /// The servers that acknowledge commits when they are replicas.
+    semi_sync: NodeSet,
 }
 
 impl MySql {
     pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
         let options = Options(cluster);
-        let count = options.number("rpl_semi_sync_source_wait_for_replica_count", 1, 1, 100)?;
-        let timeout_ms = options.number("rpl_semi_sync_source_timeout", 10_000, 0, u32::MAX)?;
+        let count = options.number(COUNT, 1, 1, 100)?;
+        let timeout_ms = options.number(TIMEOUT, 10_000, 0, u32::MAX)?;
+        let waits_alone = options.choice(WAIT_NO_REPLICA)? == "ON";
         Ok(Self {
-            count: count * u32::from(options.flag("rpl_semi_sync_source_enabled")?),
-            timeout_ms: (timeout_ms < NEVER_MS).then_some(timeout_ms),
+            count: count * u32::from(options.flag(ENABLED)?),
+            timeout_ms: (timeout_ms < NEVER_MS || !waits_alone).then_some(timeout_ms),
+            waits_alone,
+            waits_after_commit: options.choice(WAIT_POINT)? == "AFTER_COMMIT",
+            semi_sync: NodeId::all(cluster.nodes.len())
+                .filter(|id| !cluster.nodes[id.index()].nosync)
+                .collect(),
         })
     }
+}
+
+fn acknowledged(_: Words, Tally { have, all, need }: Tally) -> Words {
+    words!(
+        "Asynchronous replicas do not acknowledge commits, so the source gets acknowledgements from {have} of {all} replicas and needs {need}",
+        have,
+        all,
+        need
+    )
 }
 
 fn promoted(_: Words, _: Tally) -> Words {
@@ -36,75 +57,99 @@ fn promoted(_: Words, _: Tally) -> Words {
 }
 
 fn unfenced(_: Words, _: Tally) -> Words {
-    words!("An operator promotes the most advanced replica, and nothing stops the old source")
+    words!("An operator promotes the most advanced replica, but the old source still accepts writes")
 }
 
 impl Controller for MySql {
     fn settle(&self, net: &Net, before: &State) -> State {
         let (old, count) = (before.primary, if before.is_promoted { 0 } else { self.count });
         let (reached, is_up) = (net.replicas(old), net.up.contains(old));
-        let copies = net.copies(reached, if self.timeout_ms.is_some() { 0 } else { count });
+        let need = if self.timeout_ms.is_some() { 0 } else { count };
+        let is_mixed = need > 0 && !reached.minus(self.semi_sync).is_empty();
+        let copies = net.copies(if is_mixed { reached.and(self.semi_sync) } else { reached }, need);
         let left = net.up.minus(NodeSet::only(old));
         let Some(new) =
-            left.and(before.in_sync).iter().chain(left.iter()).next().filter(|_| reached.is_empty())
+            net.choose(left.and(before.in_sync)).or_else(|| net.choose(left)).filter(|_| reached.is_empty())
         else {
             return match is_up {
-                true => State { in_sync: reached, ..before.stays(copies, primary_stays) },
+                true => State {
+                    in_sync: reached,
+                    ..before.stays(copies, if is_mixed { acknowledged } else { primary_stays })
+                },
                 false => before.with(Verdict::Stops, tally(0, net.servers.len() - 1, 1), no_successor),
             };
         };
         let mut state = before.passes_to(new, net.copies(net.replicas(new), 0), promoted);
-        let had_timed_out = self.timeout_ms.is_some() && before.in_sync.len() < count as usize;
-        let goes_on_alone = is_up && copies.is_met();
-        if goes_on_alone {
+        let acknowledging = before.in_sync.and(self.semi_sync);
+        let had_timed_out = self.timeout_ms.is_some() && acknowledging.len() < count as usize;
+        let continues_alone = is_up && copies.is_met();
+        if continues_alone {
             (state.verdict, state.clause) = (Verdict::BothSides, unfenced);
         }
         let lost_with =
-            first(if goes_on_alone || had_timed_out { 0 } else { count }, before.in_sync.minus(left));
+            first(if continues_alone || had_timed_out { 0 } else { count }, acknowledging.minus(left));
         State { in_sync: net.replicas(new), is_promoted: true, lost_with, ..state }
     }
 
     fn sentence(&self) -> Words {
         match (self.count, self.timeout_ms) {
             (0, _) => words!("MySQL acknowledges a commit before any replica has it."),
+            (count, Some(ms)) if !self.waits_alone => words!(
+                "MySQL waits up to {ms} ms for a commit to reach {count} of the replicas, but does not wait if too few are connected.",
+                ms,
+                count
+            ),
             (count, Some(ms)) => words!(
-                "MySQL acknowledges a commit when {count} of the replicas have it, or after {ms} ms \
-                 without them.",
+                "MySQL acknowledges a commit once it reaches {count} of the replicas, or after a timeout of {ms} ms.",
                 count,
                 ms
             ),
             (count, None) => words!(
-                "MySQL acknowledges a commit when {count} of the replicas have it; a time-out of an hour \
-                 or more counts as none.",
+                "MySQL acknowledges a commit once it reaches {count} of the replicas. A timeout of an hour or more is treated as infinite.",
                 count
             ),
         }
     }
 
+    fn drains(&self) -> bool {
+        false
+    }
+
     fn notes(&self) -> Vec<Words> {
+        let note = || {
+            words!(
+                "With AFTER_COMMIT, other clients can read a transaction before any replica has it. A failover can therefore lose data that was already read."
+            )
+        };
+        (self.waits_after_commit && self.count > 0).then(note).into_iter().collect()
+    }
+
+    fn assumptions(&self) -> Vec<Words> {
         vec![words!(
-            "MySQL does not fail over by itself. The table assumes an operator who promotes the most \
-                 advanced replica when none reaches the source, and who leaves semi-synchronous \
-                 replication off on it."
+            "MySQL does not fail over automatically. The results assume that an operator or a tool promotes the most advanced replica when no replica can reach the source, and leaves semi-synchronous replication off on the new source."
         )]
     }
 
     fn window(&self, is_cut_off: bool, _: Verdict) -> Option<Words> {
         let ms = self.timeout_ms.filter(|_| is_cut_off && self.count > 0)?;
+        if !self.waits_alone {
+            return Some(words!(
+                "Once the old source detects that its replicas have disconnected, it acknowledges commits without them."
+            ));
+        }
         Some(words!(
-            "After {ms} ms (rpl_semi_sync_source_timeout), the old source acknowledges alone, and \
-                 warns no client.",
+            "After {ms} ms (rpl_semi_sync_source_timeout), the old source acknowledges commits without any replica. Clients receive no warning.",
             ms
         ))
     }
 
     fn remedy(&self) -> Option<Remedy> {
-        let enabled = (self.count == 0).then(|| ("rpl_semi_sync_source_enabled", true.into()));
-        let timeout = self.timeout_ms.map(|_| ("rpl_semi_sync_source_timeout", u32::MAX.into()));
-        let options: Vec<_> = enabled.into_iter().chain(timeout).collect();
+        let enabled = (self.count == 0).then(|| (ENABLED, true.into()));
+        let timeout = self.timeout_ms.filter(|ms| *ms < NEVER_MS).map(|_| (TIMEOUT, u32::MAX.into()));
+        let waits = (!self.waits_alone).then(|| (WAIT_NO_REPLICA, "ON".into()));
+        let options: Vec<_> = enabled.into_iter().chain(timeout).chain(waits).collect();
         let effect = words!(
-            "the loss of the source alone takes no acknowledged commit, at the price that a source \
-                 with too few replicas takes no writes"
+            "The source then acknowledges a commit only after a replica has it. Commits block unless enough replicas are connected with rpl_semi_sync_replica_enabled."
         );
         (!options.is_empty()).then_some(Remedy { options, effect })
     }

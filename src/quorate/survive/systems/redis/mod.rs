@@ -2,12 +2,18 @@
 
 crate::model::translations!(crate::survive::systems::redis);
 
+mod entries;
+mod facts;
+mod files;
 mod import;
+mod layout;
 mod rule;
 mod run;
+#[cfg(test)]
+mod tests;
 
+use super::Descriptor;
 use super::failover::Failover;
-use super::{Descriptor, failover};
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
@@ -29,16 +35,30 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             option("appendonly", OptionKind::Flag),
         ],
         nodes_max: 16,
+        facts: facts::ALL,
+        option_aliases: &[
+            ("min-slaves-to-write", "min-replicas-to-write"),
+            ("min-slaves-max-lag", "min-replicas-max-lag"),
+        ],
         ..Profile::new("redis-sentinel", "Redis", Design::Failover, new_rule, recovery)
     },
     formats: &[Format {
         is_part: import::is_part,
-        is_private: true,
-        ..Format::new(4, Sign::Line(import::is_config), import::read)
+        ..Format::new(5, Sign::Line(import::is_config), import::read)
     }],
-    changes: &[],
+    changes: &[
+        "sentinel failover",
+        "sentinel remove",
+        "sentinel reset",
+        "replicaof no one",
+        "slaveof no one",
+    ],
+    deployment: super::Deployment {
+        keywords: &["redis", "sentinel", "valkey"],
+        commands: &["SENTINEL masters", "INFO replication"],
+    },
     model: Model {
-        ids: failover::run::ids,
+        cast: super::failover::run::servers_first,
         time_scale: Some("down-after-milliseconds"),
         ..Model::new(run::of)
     },
@@ -50,7 +70,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 
 fn recovery() -> Words {
     words!(
-        "If the primary is gone for good, `SENTINEL FAILOVER` or `REPLICAOF NO ONE` promotes a \
-                 replica without a vote: the writes that it missed are lost."
+        "If the primary is permanently lost, run `SENTINEL FAILOVER <name>` on a remaining sentinel. It promotes a reachable replica whose `replica-priority` is not 0, without a vote. Writes that this replica missed are lost. Keep clients away from the old primary, because if it returns, it briefly accepts writes that it then discards. Do not use `REPLICAOF NO ONE`, because the sentinels can undo it and discard later writes. See https://redis.io/topics/sentinel"
     )
 }

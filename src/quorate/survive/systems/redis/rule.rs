@@ -1,4 +1,4 @@
-//! Redis with Sentinel: `quorum` sentinels take the primary for down, a majority of all elects one, and that promotes
+//! Redis with Sentinel: once `quorum` sentinels consider the primary down, a majority elects a leader. It promotes
 //! the replica with the best priority and then the greatest offset (`sentinel.c`). Nothing fences the old primary.
 
 use crate::model::{NodeId, NodeSet};
@@ -10,20 +10,23 @@ use crate::survive::model::options::Options;
 use crate::survive::systems::failover::{
     Controller, Net, State, first, no_successor, primary_stays, tally, undetermined,
 };
+use serde_json::Value;
 
 /// Redis' default for `min-replicas-max-lag`.
 const MAX_LAG_S: u32 = 10;
 
 pub(super) struct Redis {
     pub quorum: u32,
-    /// 0 if the check is off, also by a lag of 0.
+    /// 0 if the check is disabled, which a maximum lag of 0 also does.
     pub min_replicas: u32,
     pub max_lag_s: u32,
     pub wait: u32,
     pub sentinels: u32,
     pub down_after_ms: u32,
     pub appends: bool,
+    /// The number of running servers.
     servers: u32,
+    has_candidate: bool,
     priorities: Vec<f64>,
 }
 
@@ -32,6 +35,7 @@ impl Redis {
         let options = Options(cluster);
         let sentinels = cluster.nodes.iter().filter(|node| node.arbiter).count() as u32;
         let max_lag_s = options.number("min-replicas-max-lag", MAX_LAG_S, 0, u32::MAX)?;
+        let running = || cluster.nodes.iter().filter(|node| node.started && !node.arbiter);
         Ok(Self {
             quorum: options.number("quorum", sentinels / 2 + 1, 1, 15)?,
             min_replicas: options.number("min-replicas-to-write", 0, 0, 100)? * u32::from(max_lag_s > 0),
@@ -40,7 +44,8 @@ impl Redis {
             sentinels,
             down_after_ms: options.number("down-after-milliseconds", 30_000, 1, u32::MAX)?,
             appends: options.flag("appendonly")?,
-            servers: cluster.nodes.len() as u32 - sentinels,
+            servers: running().count() as u32,
+            has_candidate: running().skip(1).any(|node| node.priority > 0.0),
             priorities: cluster.nodes.iter().map(|node| node.priority).collect(),
         })
     }
@@ -49,7 +54,7 @@ impl Redis {
         self.quorum.max(self.sentinels / 2 + 1) as usize
     }
 
-    /// The sentinels that find a quorum which takes a primary for down.
+    /// The sentinels that reach a quorum which considers the primary down.
     fn challengers(&self, net: &Net, primary: NodeId) -> NodeSet {
         let suspecting = net.arbiters.and(net.up).minus(net.reach(primary));
         suspecting
@@ -75,7 +80,7 @@ impl Redis {
         net.copies(net.replicas(primary), self.min_replicas.max(self.wait))
     }
 
-    /// The copies of a promoted replica. Another follows it only if a sentinel can say so.
+    /// The copies of a promoted replica. Other replicas follow it only if a sentinel can reconfigure them.
     fn copies_after(&self, net: &Net, promoted: NodeId) -> Tally {
         net.copies(followers(net, promoted), self.min_replicas.max(self.wait))
     }
@@ -92,7 +97,7 @@ fn promoted(_: Words, Tally { have, all, need }: Tally) -> Words {
         return words!("The sentinels promote a replica");
     }
     words!(
-        "The sentinels promote a replica; {have} of {all} other servers follow it, and it needs {need}",
+        "The sentinels promote a replica. It is followed by {have} of {all} other servers and needs {need}",
         have,
         all,
         need
@@ -100,14 +105,19 @@ fn promoted(_: Words, Tally { have, all, need }: Tally) -> Words {
 }
 
 fn unfenced(_: Words, _: Tally) -> Words {
-    words!("The sentinels promote a replica, and nothing stops the old primary")
+    words!("The sentinels promote a replica, but the old primary still accepts writes")
 }
 
 fn too_few(_: Words, Tally { have, all, need }: Tally) -> Words {
     if need > all {
-        return words!("A failover needs {need} sentinels, and there are only {all}", need, all);
+        return words!("A failover needs {need} sentinels, but the cluster has only {all}", need, all);
     }
-    words!("A failover needs {need} of {all} sentinels, and {have} reach each other", have, all, need)
+    words!(
+        "A failover needs {need} of {all} sentinels, but the largest connected group has {have}",
+        have,
+        all,
+        need
+    )
 }
 
 impl Controller for Redis {
@@ -142,7 +152,7 @@ impl Controller for Redis {
             state.clause = unfenced;
         }
         let passed_over = before.in_sync.minus(successors);
-        // Those on the old primary's side come first, as they go on confirming its writes.
+        // Replicas on the old primary's side come first, because they still acknowledge its writes.
         let lost_with =
             first(self.wait, passed_over.and(net.reach(old))).or_else(|| first(self.wait, passed_over));
         State {
@@ -160,6 +170,9 @@ impl Controller for Redis {
                 quorum = self.quorum,
                 all
             ),
+            _ if !self.has_candidate => {
+                words!("Redis cannot fail over, because no running replica has a priority above 0.")
+            }
             0 => words!(
                 "Redis acknowledges a write before any replica has it, and fails over with {need} of \
                  {all} sentinels.",
@@ -178,8 +191,7 @@ impl Controller for Redis {
 
     fn notes(&self) -> Vec<Words> {
         vec![words!(
-            "A primary that restarts within down-after-milliseconds ({ms}) \
-                 stays the primary, and its replicas drop all that it had not saved.",
+            "If the primary restarts within down-after-milliseconds ({ms}), it remains the primary. Its replicas then discard any writes that it had not saved to disk.",
             ms = self.down_after_ms
         )]
     }
@@ -190,29 +202,32 @@ impl Controller for Redis {
         let (count, lag) = (if goes_on { 0 } else { self.min_replicas }, self.max_lag_s);
         is_cut_off.then(|| match count {
             0 => words!(
-                "The old primary drops all that it acknowledges during the cut, however long that lasts."
+                "The old primary loses every write that it acknowledges during the partition, however long that lasts."
             ),
             _ => words!(
-                "With fewer replicas than min-replicas-to-write ({count}), the old primary refuses writes \
-                 after about {lag} s (min-replicas-max-lag), and drops those before.",
+                "The old primary has fewer replicas than min-replicas-to-write ({count}), so it rejects writes after about {lag} s (min-replicas-max-lag). The writes that it accepts until then are lost.",
                 count,
                 lag
             ),
         })
     }
 
+    fn tunings(&self) -> Vec<(&'static str, Value)> {
+        let majority = self.sentinels / 2 + 1;
+        (self.quorum > majority).then(|| ("quorum", majority.into())).into_iter().collect()
+    }
+
     fn remedy(&self) -> Option<Remedy> {
         let lag = if self.max_lag_s == 0 { MAX_LAG_S } else { self.max_lag_s };
-        (self.min_replicas == 0).then(|| Remedy {
+        (self.min_replicas == 0 && self.servers > 1).then(|| Remedy {
             options: vec![
                 ("min-replicas-to-write", (self.servers / 2).into()),
                 ("min-replicas-max-lag", lag.into()),
             ],
-            effect: words!(
-                "a primary cut off alone loses about {lag} s of writes and no more, at the price that \
-                 one with too few replicas takes none",
-                lag
-            ),
+            effect: match self.servers {
+2 => words!("An isolated primary then loses at most about {lag} s of writes. However, with only two servers, writes stop whenever either fails, so add a third server first.", lag),
+_ => words!("An isolated primary then loses at most about {lag} s of writes, because a primary with too few replicas rejects writes.", lag),
+},
         })
     }
 }

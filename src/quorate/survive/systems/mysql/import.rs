@@ -1,0 +1,282 @@
+//! Reads a source's `my.cnf`, and its output for `SHOW VARIABLES`, `SHOW STATUS` and `SHOW REPLICAS`.
+//!
+//! Output may be a table, tab-separated or vertical (`\G`).
+
+use super::{COUNT, ENABLED, PREFIX, TIMEOUT, WAIT_NO_REPLICA, WAIT_POINT, WAIT_POINTS, facts};
+use crate::scenario::{Refusal, words};
+use crate::survive::input::Report;
+use crate::survive::input::settings::{refuse, switch};
+use crate::survive::input::source::{Line, lines, whole};
+use crate::survive::model::facts::{UNUSED, UNUSED_FOR_DATA};
+use crate::survive::model::{Cluster, Member, System};
+use serde_json::{Map, Value};
+
+const CLIENTS: &str = "rpl_semi_sync_source_clients";
+const STATUS: &str = "rpl_semi_sync_source_status";
+/// Longer lists are truncated. The cluster is then still rejected as too large.
+const LISTED_MAX: usize = 256;
+/// The prefixes of variables and columns that change no result.
+const HARMLESS: &str = "rpl_ server_ source_id replica_uuid replica_parallel replica_preserve replica_net port user password socket datadir basedir tmpdir pid_file \
+    bind_address mysqlx log_ binlog_ relay_log gtid_ enforce_gtid sync_ innodb_ plugin_ max_ character_set \
+    collation default_ sql_mode ssl_ slow_query long_query expire_logs key_buffer table_ thread_ skip_ report_ \
+    read_only super_read_only version";
+/// The prefixes of filters, which keep commits from reaching a replica.
+const FILTERS: [&str; 5] =
+    ["binlog_do_db", "binlog_ignore_db", "replicate_do", "replicate_ignore", "replicate_wild"];
+
+/// The words of a line in lower case, without separators, quotes and comments.
+fn split(line: Line<'_>) -> Vec<String> {
+    let text = line.text.split(['#', ';']).next().unwrap_or_default();
+    let words = text.split([' ', '\t', '|', '=', ',', '"', '\'']).filter(|word| !word.is_empty());
+    words.map(str::to_ascii_lowercase).collect()
+}
+
+/// The name of a variable in its current spelling.
+fn canonical(word: &str) -> String {
+    let name = word.rsplit(['.', '@']).next().unwrap_or(word).replace('-', "_");
+    name.trim_start_matches("loose_").replace("master", "source").replace("slave", "replica")
+}
+
+/// Whether a text has a semi-synchronous replication variable or a list of replicas.
+pub(super) fn is_config(text: &str) -> bool {
+    lines(text).filter(|line| !line.text.starts_with(['"', '{'])).any(|line| match &split(line)[..] {
+        [id, host, ..] if id == "server_id" && host == "host" => true,
+        [label, name] if label == "variable_name:" => name.starts_with("rpl_semi_sync_"),
+        [first, ..] => {
+            let name = canonical(first);
+            name.starts_with("rpl_semi_sync_") && !name.ends_with(':') || name == "replica_uuid:"
+        }
+        [] => false,
+    })
+}
+
+/// Whether a text is a server's option file.
+pub(super) fn is_part(text: &str) -> bool {
+    lines(text).any(|line| ["[mysqld]", "[mariadb]"].contains(&line.text))
+}
+
+#[derive(Default)]
+struct Seen {
+    values: Map<String, Value>,
+    /// The server ID and the host of each replica, if the input lists them. A host may be empty.
+    replicas: Option<Vec<(String, String)>>,
+    source_hosts: Vec<String>,
+    /// Whether absent variables have their defaults.
+    is_complete: bool,
+}
+
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    let mut seen = Seen { is_complete: is_part(text), ..Seen::default() };
+    // `label` is the first field of a row in vertical output.
+    let (mut label, mut is_for_client, mut lists_replicas) = (String::new(), false, false);
+    for line in lines(text) {
+        let words = split(line);
+        let prompt = words.iter().take(3).position(|word| word.ends_with('>')).map_or(0, |index| index + 1);
+        let words: Vec<&str> = words[prompt..].iter().map(String::as_str).collect();
+        let is_number = |word: &str| word.parse::<u32>().is_ok();
+        match words[..] {
+            [section] if section.starts_with('[') => {
+                is_for_client = ["[client]", "[mysql]", "[mysqldump]", "[mysqld_safe]"].contains(&section);
+            }
+            ["show", what, ..] => {
+                lists_replicas =
+                    what.starts_with("replicas") || words.iter().any(|own| own.starts_with("hosts"));
+            }
+            ["empty", "set", ..] if lists_replicas => seen.replicas = Some(Vec::new()),
+            ["server_id", "host", ..] => lists_replicas = true,
+            []
+            | ["variable_name", "value"]
+            | [_, "row" | "rows", "in", "set", ..]
+            | [_, _, "row", _]
+            | ["query", "ok", ..]
+            | ["empty", "set", ..] => {}
+            [id, host, _, ..] if lists_replicas && is_number(id) => {
+                seen.replica(id, if is_number(host) { "" } else { host })
+            }
+            ["variable_name:" | "server_id:", value] => label = value.into(),
+            ["host:", ref host @ ..] if is_number(&label) => {
+                seen.replica(&label, host.first().unwrap_or(&""))
+            }
+            ["set", ref rest @ ..] => {
+                let rest: Vec<_> = rest.iter().filter(|word| !["global", "persist"].contains(word)).collect();
+                let mut is_used = true;
+                for pair in rest.chunks(2) {
+                    let name = canonical(pair[0]);
+                    seen.values.remove(&name);
+                    is_used &= seen.variable(line, &name, pair.get(1).map(|own| **own), report)?;
+                }
+                if !is_used {
+                    continue;
+                }
+            }
+            // The server does not read these sections.
+            [name, ..] if is_for_client && line.text.contains('=') => {
+                if canonical(name).starts_with(PREFIX) {
+                    continue;
+                }
+            }
+            [name, ref value @ ..] => {
+                let name = canonical(if name == "value:" { &label } else { name });
+                if !seen.variable(line, &name, value.first().copied(), report)? {
+                    continue;
+                }
+            }
+        }
+        report.account(line);
+    }
+    // An included file may set any variable.
+    seen.is_complete &= !text.contains("!include") || text.contains("_trace_level");
+    Ok(seen.cluster(report))
+}
+
+impl Seen {
+    fn replica(&mut self, id: &str, host: &str) {
+        let list = self.replicas.get_or_insert_default();
+        if list.len() < LISTED_MAX && list.iter().all(|own| own.0 != id) {
+            list.push((id.into(), host.into()));
+        }
+    }
+
+    /// Reads a variable, and returns whether it is understood.
+    fn variable(
+        &mut self,
+        line: Line<'_>,
+        name: &str,
+        text: Option<&str>,
+        report: &mut Report,
+    ) -> Result<bool, Refusal> {
+        let (value, expected) = match name {
+            WAIT_NO_REPLICA => (
+                text.map_or(Some(true), switch).map(|is_on| if is_on { "ON" } else { "OFF" }.into()),
+                words!("ON or OFF for `{name}`", name),
+            ),
+            // An option file can enable a variable by its name alone.
+            ENABLED | STATUS => (
+                text.map_or_else(|| (!line.text.contains(['|', '=', ':'])).then_some(true), switch)
+                    .map(Value::from),
+                words!("ON or OFF for `{name}`", name),
+            ),
+            TIMEOUT | COUNT | CLIENTS => {
+                let number = text.and_then(|text| text.parse::<u64>().ok());
+                (
+                    number.map(|own| own.min(u32::MAX.into()).into()),
+                    words!("a whole number for `{name}`", name),
+                )
+            }
+            WAIT_POINT => {
+                let point =
+                    text.map(str::to_ascii_uppercase).filter(|own| WAIT_POINTS.contains(&own.as_str()));
+                (point.map(Value::from), words!("AFTER_SYNC or AFTER_COMMIT for `{name}`", name))
+            }
+            _ => return self.other_variable(name, text, report),
+        };
+        let value = value.ok_or_else(|| refuse(line, expected))?;
+        if self.values.insert(name.into(), value.clone()).is_some_and(|before| before != value) {
+            report.assume(&facts::CONFLICT, name.trim_start_matches(PREFIX));
+        }
+        Ok(true)
+    }
+
+    fn other_variable(
+        &mut self,
+        name: &str,
+        text: Option<&str>,
+        report: &mut Report,
+    ) -> Result<bool, Refusal> {
+        match (name, text) {
+            ("hostname" | "report_host", Some(host)) => self.source_hosts.push(host.into()),
+            // Only a full listing has this variable. Older servers lack some of the others.
+            ("rpl_semi_sync_source_trace_level", _) => self.is_complete |= self.values.contains_key(TIMEOUT),
+            ("wsrep_cluster_address" | "group_replication_group_name", Some(_)) => {
+                return Err(whole(
+                    words!("the settings of a MySQL source with replicas"),
+                    words!("settings for Galera or Group Replication"),
+                ));
+            }
+            ("skip_log_bin" | "disable_log_bin", _) | ("log_bin", Some("off")) => {
+                report.assume(&UNUSED, "skip_log_bin")
+            }
+            _ => match FILTERS.iter().find(|filter| name.starts_with(**filter)) {
+                Some(filter) => text.into_iter().for_each(|_| report.assume(&UNUSED_FOR_DATA, filter)),
+                None => {
+                    let is_counter = |rest: &str| {
+                        [
+                            "net_",
+                            "no_t",
+                            "tx_",
+                            "yes_tx",
+                            "timefunc",
+                            "wait_pos",
+                            "wait_sessions",
+                            "get_ack",
+                            "request_ack",
+                        ]
+                        .iter()
+                        .any(|own| rest.starts_with(own))
+                    };
+                    return Ok(name
+                        .strip_prefix(PREFIX)
+                        .map_or_else(|| HARMLESS.split(' ').any(|own| name.starts_with(own)), is_counter));
+                }
+            },
+        }
+        Ok(true)
+    }
+
+    fn cluster(mut self, report: &mut Report) -> Cluster {
+        let size = |value: &Value| value.as_u64().map(|count| (count as usize).min(LISTED_MAX));
+        let clients = self.values.remove(CLIENTS).as_ref().and_then(size);
+        match self.values.remove(STATUS).and_then(|status| status.as_bool()) {
+            Some(true) => self.values.extend([(ENABLED.into(), true.into())]),
+            Some(false) if self.values.get(ENABLED).is_some_and(|is_on| *is_on == true) => {
+                report.assume(&facts::FALLEN_BACK, "")
+            }
+            Some(false) | None => {}
+        }
+        let is_off = self.values.get(ENABLED).map_or(self.is_complete, |is_on| *is_on == false);
+        if is_off {
+            self.values.insert(ENABLED.into(), false.into());
+        }
+        for name in [ENABLED, TIMEOUT, COUNT, WAIT_NO_REPLICA] {
+            if !self.is_complete && !is_off && !self.values.contains_key(name) {
+                report.assume(&facts::VARIABLE, name.trim_start_matches(PREFIX));
+            }
+        }
+        let known = clients.unwrap_or(0);
+        let count = match &self.replicas {
+            Some(list) => list.len().max(known),
+            None => {
+                report.assume(&facts::REPLICA_COUNT, &known.to_string());
+                if known > 0 { known } else { self.values.get(COUNT).and_then(size).unwrap_or(0).max(2) }
+            }
+        };
+        let doubt = match clients {
+            None => Some(&facts::SEMI_SYNC_REPLICAS),
+            Some(clients) => (1..count).contains(&clients).then_some(&facts::ASYNC_REPLICAS),
+        };
+        if let Some(fact) = doubt {
+            report.assume(fact, "");
+            if count > facts::COMBINED_MAX && !is_off {
+                report.assume(&UNUSED, "rpl_semi_sync_replica_enabled");
+            }
+        }
+        report.assume(&facts::HOSTS, "");
+        let node = |index: usize| Member {
+            nosync: clients.is_some_and(|clients| index > clients),
+            ..Member::new(format!("db-{}", index + 1))
+        };
+        let (mut nodes, listed): (Vec<_>, _) =
+            ((0..=count).map(node).collect(), self.replicas.unwrap_or_default());
+        for (index, (_, host)) in listed.iter().enumerate().filter(|(_, own)| !own.1.is_empty()) {
+            let is_local =
+                self.source_hosts.contains(host) || ["localhost", "127.0.0.1"].contains(&host.as_str());
+            let first = if is_local {
+                Some(0)
+            } else {
+                listed[..index].iter().position(|own| own.1 == *host).map(|own| own + 1)
+            };
+            nodes[index + 1].host = first.map(|first| nodes[first].name.clone()).unwrap_or_default();
+        }
+        Cluster { options: self.values, ..Cluster::new(System::MySql, nodes) }
+    }
+}

@@ -1,0 +1,97 @@
+//! Splits configuration files and `redis-cli` output into keys and values.
+
+use crate::survive::input::source::{Line, lines};
+
+/// The fields of `SENTINEL masters`, `replicas` and `sentinels`.
+pub(super) const RECORD_FIELDS: &str = "name ip port runid flags link-* pending-commands last-* s-down-time \
+    o-down-time down-after-milliseconds info-refresh role-reported* config-epoch num-replicas \
+    num-other-sentinels quorum failover-* parallel-syncs master-link-* master-host master-port \
+    replica-priority replica-repl-offset replica-announced voted-leader* notification-script \
+    client-reconfig-script";
+/// Directives that only a server's file contains.
+pub(super) const SERVER_DIRECTIVES: &str = "replicaof replica-* repl-* min-replicas-to-write \
+    min-replicas-max-lag masterauth masteruser primaryauth primaryuser append* aof-* auto-aof-* \
+    no-appendfsync-on-rewrite save stop-writes-on-bgsave-error rdb* dbfilename databases maxmemory* \
+    lazyfree-* hash-max-* list-* set-max-* zset-max-* hll-* stream-node-* active* cluster-* shutdown-*";
+/// Directives that the files of both servers and sentinels may contain.
+pub(super) const COMMON_DIRECTIVES: &str = "bind bind-source-addr port dir daemonize supervised pidfile \
+    logfile loglevel syslog-* protected-mode requirepass user acl* tcp-* timeout tls-* unixsocket* maxclients \
+    latency-* slowlog-* always-show-logo set-proc-title proc-title-template locale-collate oom-score-* \
+    disable-thp io-threads* lua-time-limit busy-reply-threshold notify-keyspace-events client-* hz dynamic-hz \
+    jemalloc-bg-thread enable-* loadmodule include rename-command";
+
+/// Whether a list contains a key. A trailing `*` matches any suffix.
+pub(super) fn is_among(key: &str, list: &str) -> bool {
+    list.split(' ').any(|own| own.strip_suffix('*').map_or(own == key, |start| key.starts_with(start)))
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// A directive, a command, or a field of a raw RESP3 reply.
+    Words,
+    /// A field of any other reply.
+    Reply,
+    /// A field of `INFO`.
+    Info,
+}
+
+pub(super) struct Entry<'a> {
+    /// The lines of the key and of the value, which may be the same.
+    pub lines: [Line<'a>; 2],
+    pub kind: Kind,
+    /// The first word, with "replica" in place of "slave".
+    pub key: String,
+    pub values: Vec<String>,
+}
+
+impl Entry<'_> {
+    pub fn value(&self) -> &str {
+        self.values.first().map_or("", String::as_str)
+    }
+
+    /// A part of an `INFO` value such as `ip=…,port=…`.
+    pub fn part(&self, name: &str) -> Option<&str> {
+        self.value().split(',').find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
+    }
+}
+
+/// The words of a line in lower case, without reply numbers, quotes and comments.
+fn split(text: &str) -> Vec<String> {
+    let is_index = |word: &&str| word.strip_suffix([')', '#']).is_some_and(|own| own.parse::<u32>().is_ok());
+    let words = text.split_whitespace().skip_while(is_index).take_while(|word| !word.starts_with('#'));
+    words.map(|word| word.trim_matches(['"', '\'', '“', '”']).to_ascii_lowercase()).collect()
+}
+
+fn is_key(word: &str) -> bool {
+    let key = word.replace("slave", "replica");
+    [RECORD_FIELDS, SERVER_DIRECTIVES, COMMON_DIRECTIVES].iter().any(|list| is_among(&key, list))
+}
+
+pub(super) fn entries(text: &str) -> Vec<Entry<'_>> {
+    let mut rest =
+        lines(text).map(|line| (line, split(line.text))).filter(|own| !own.1.is_empty()).peekable();
+    let mut all = Vec::new();
+    while let Some((line, mut values)) = rest.next() {
+        // A command may follow a prompt or the arguments of `redis-cli`.
+        let command =
+            values.windows(2).position(|pair| is_among(&pair[0], "sentinel config") && pair[1] == "set");
+        values.drain(..command.unwrap_or(0));
+        let (mut key, mut kind, mut last) = (values.remove(0), Kind::Words, line);
+        if let Some((name, value)) = key.split_once(':').filter(|_| values.is_empty() && !key.ends_with('>'))
+        {
+            values.push(value.into());
+            (key, kind) = (name.into(), Kind::Info);
+        } else if values.first().is_some_and(|word| word == "=>") {
+            values.remove(0);
+            kind = Kind::Reply;
+        } else if values.is_empty() && is_key(&key) {
+            // An empty value is a blank line in raw output, so the next key may follow directly.
+            let is_name = is_among(&key, "name ip master-host");
+            let is_value = |own: &(Line<'_>, Vec<String>)| is_name || !is_key(&own.1[0]);
+            (last, values) = rest.next_if(is_value).unwrap_or((line, values));
+            kind = Kind::Reply;
+        }
+        all.push(Entry { lines: [line, last], kind, key: key.replace("slave", "replica"), values });
+    }
+    all
+}

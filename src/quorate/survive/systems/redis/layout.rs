@@ -1,0 +1,249 @@
+//! Builds the nodes of a cluster from what the input shows about its processes. Hosts become sites.
+
+use super::facts;
+use super::files::{File, Role};
+use crate::survive::input::Report;
+use crate::survive::model::{Cluster, Member, System};
+use std::collections::BTreeSet;
+
+const DEFAULT_PRIORITY: u32 = 100;
+/// Longer lists are truncated. The cluster is then still rejected as too large.
+const LISTED_MAX: usize = 256;
+
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct Address {
+    host: String,
+    port: String,
+}
+
+impl Address {
+    pub fn new(host: &str, port: &str) -> Self {
+        let host = if ["localhost", "::1"].contains(&host) { "127.0.0.1" } else { host };
+        Self { host: host.into(), port: port.into() }
+    }
+
+    fn is_numeric(&self) -> bool {
+        self.host.contains(':') || !self.host.contains(char::is_alphabetic)
+    }
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Process {
+    address: Option<Address>,
+    pub id: Option<String>,
+    pub priority: Option<u32>,
+    pub is_down: bool,
+    /// Whether the primary's `INFO` lists it as online.
+    pub is_online: bool,
+}
+
+/// The replicas or the sentinels.
+#[derive(Default)]
+pub(super) struct Processes {
+    pub list: Vec<Process>,
+    /// The largest total that any source reports. `None` if no source is complete.
+    count: Option<usize>,
+}
+
+impl Processes {
+    fn find(&self, address: &Address) -> Option<usize> {
+        self.list.iter().position(|own| own.address.as_ref() == Some(address))
+    }
+
+    /// The process at an address, which is added if it is new.
+    pub fn at(&mut self, address: Address) -> &mut Process {
+        let index = self.find(&address).unwrap_or_else(|| {
+            self.list.truncate(LISTED_MAX);
+            self.list.push(Process { address: Some(address), ..Process::default() });
+            self.list.len() - 1
+        });
+        &mut self.list[index]
+    }
+
+    pub fn report_count(&mut self, count: usize) {
+        self.count = self.count.max(Some(count.min(LISTED_MAX)));
+    }
+
+    fn may_have_more(&self) -> bool {
+        self.list.len() < self.count.unwrap_or(LISTED_MAX)
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Layout {
+    /// Each address that the input gives for the primary. The first one is used.
+    pub primaries: Vec<Address>,
+    pub replicas: Processes,
+    pub sentinels: Processes,
+    /// The priorities in the replicas' `INFO`, which does not identify the replica.
+    pub info_priorities: Vec<u32>,
+    /// The number of replicas that are connected to the primary.
+    pub connected: Option<usize>,
+}
+
+impl Layout {
+    /// Adds the processes that own these files.
+    pub fn add_owners(&mut self, files: &[File<'_>]) {
+        self.replicas.list.retain(|own| own.address.as_ref() != self.primaries.first());
+        let mut added = 0;
+        for (file, address) in files.iter().filter_map(|file| Some((file, file.address()?))) {
+            let is_local = |own: &Address| own.host == "127.0.0.1";
+            if is_local(&address) && !self.primaries.iter().any(is_local) || self.primaries.contains(&address)
+            {
+                continue;
+            }
+            let has_id = |id| self.sentinels.list.iter().any(|own| own.id.as_deref() == Some(id));
+            let is_listed = file.get("myid").is_some_and(has_id) || self.sentinels.find(&address).is_some();
+            if file.role == Some(Role::Sentinel) && !is_listed && self.sentinels.may_have_more() {
+                self.sentinels.list.insert(added, Process { address: Some(address), ..Process::default() });
+                added += 1;
+            } else if file.get("replicaof").is_some() && self.replicas.may_have_more() {
+                self.replicas.at(address);
+            }
+        }
+        let count = self.replicas.list.len().max(self.replicas.count.unwrap_or(0));
+        self.replicas.list.resize(count, Process::default());
+        self.assign_priorities(files);
+    }
+
+    /// Fills in the priorities that no sentinel has reported.
+    fn assign_priorities(&mut self, files: &[File<'_>]) {
+        let (mut owned, mut of_replicas, mut unowned) =
+            (Vec::new(), Vec::new(), self.info_priorities.clone());
+        for file in files {
+            let given = file.get("replica-priority").and_then(|text| text.parse().ok());
+            let Some(priority) = given.or_else(|| file.is_redis_conf().then_some(DEFAULT_PRIORITY)) else {
+                continue;
+            };
+            let (address, is_replica) = (file.address(), file.get("replicaof").is_some());
+            of_replicas.extend(is_replica.then_some(priority).filter(|_| address.is_none()));
+            match address.as_ref().and_then(|address| self.replicas.find(address)) {
+                Some(index) => owned.push((index, priority)),
+                None if !is_replica && address.is_some_and(|own| self.primaries.contains(&own)) => {}
+                None => unowned.push(priority),
+            }
+        }
+        let list = &mut self.replicas.list;
+        // If all replicas have the same priority, it does not matter which report belongs to which.
+        for all in [&self.info_priorities, &of_replicas] {
+            if all.len() >= list.len() && unowned.iter().all(|own| Some(own) == all.first()) {
+                list.iter_mut().for_each(|own| own.priority = own.priority.or_else(|| all.first().copied()));
+            }
+        }
+        // An unexplained value may override any of the files.
+        if unowned.iter().all(|own| *own == DEFAULT_PRIORITY || owned.iter().any(|known| known.1 == *own)) {
+            for (index, priority) in owned.into_iter().rev() {
+                list[index].priority.get_or_insert(priority);
+            }
+        }
+    }
+
+    /// Adds the processes that the input implies but does not list.
+    fn complete(&mut self, quorum: usize, report: &mut Report) {
+        let (replicas, sentinels) = (&mut self.replicas.list, &mut self.sentinels.list);
+        if let Some(connected) = self.connected.filter(|count| *count < replicas.len()) {
+            let mut unnamed = connected.saturating_sub(replicas.iter().filter(|own| own.is_online).count());
+            if unnamed > 0 {
+                report.assume(&facts::REPLICA_LINK, "");
+            }
+            for own in replicas.iter_mut().filter(|own| !own.is_online) {
+                own.is_down |= unnamed == 0;
+                unnamed = unnamed.saturating_sub(1);
+            }
+        }
+        if self.replicas.count.is_none() {
+            report.assume(&facts::REPLICA_COUNT, "");
+            replicas.resize(replicas.len().max(2), Process::default());
+        }
+        let count = self.sentinels.count.unwrap_or_else(|| {
+            report.assume(&facts::SENTINEL_COUNT, "");
+            (2 * quorum.clamp(2, 7) - 1).max(sentinels.len() | 1)
+        });
+        for _ in sentinels.len()..count {
+            sentinels.insert(0, Process::default());
+        }
+    }
+
+    pub fn cluster(mut self, quorum: usize, report: &mut Report) -> Cluster {
+        self.complete(quorum, report);
+        if self.primaries.iter().any(|own| *own != self.primaries[0]) {
+            report.assume(&facts::PRIMARY, "");
+        }
+        let primary = Process { address: self.primaries.first().cloned(), ..Process::default() };
+        let (replicas, sentinels) = (&self.replicas.list, &self.sentinels.list);
+        let all: Vec<&Process> = [&primary].into_iter().chain(replicas).chain(sentinels).collect();
+        let (servers, mut cluster) = (1 + replicas.len(), Cluster::new(System::Redis, Vec::new()));
+        for (index, own) in all.iter().enumerate() {
+            let arbiter = index >= servers;
+            let name = if arbiter {
+                format!("sentinel-{}", index + 1 - servers)
+            } else {
+                format!("redis-{}", index + 1)
+            };
+            let priority = own.priority.map_or(1.0, |own| preference(own, replicas));
+            cluster.nodes.push(Member { arbiter, priority, started: !own.is_down, ..Member::new(name) });
+        }
+        place(&mut cluster, &all, servers, report);
+        let is_any_known = replicas.iter().any(|own| own.priority.is_some());
+        for index in (1..servers).filter(|index| all[*index].priority.is_none() && !all[*index].is_down) {
+            report.assume(&facts::PRIORITY, if is_any_known { &cluster.nodes[index].name } else { "" });
+        }
+        cluster
+    }
+}
+
+/// Converts a `replica-priority`, where the lowest wins, to a node priority, where the highest wins. The default is 1.
+fn preference(priority: u32, replicas: &[Process]) -> f64 {
+    let mut between = BTreeSet::new();
+    for own in replicas.iter().filter_map(|own| own.priority).chain([DEFAULT_PRIORITY]) {
+        if (priority.min(DEFAULT_PRIORITY)..=priority.max(DEFAULT_PRIORITY)).contains(&own) {
+            between.insert(own as usize);
+        }
+    }
+    let rank = f64::from(between.len() as u32);
+    match priority {
+        0 => 0.0,
+        1..=DEFAULT_PRIORITY => rank,
+        _ => (21.0 - rank) / 20.0,
+    }
+}
+
+/// Creates a site for each host, unless each process is known to have its own host.
+fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut Report) {
+    let host = |index: usize| all[index].address.as_ref().map(|own| &own.host);
+    let known: Vec<&Address> = all.iter().filter_map(|own| own.address.as_ref()).collect();
+    let is_one_host = known.len() > 2 && known.iter().all(|own| own.host == known[0].host);
+    let is_free = |server: &usize| {
+        host(*server).is_none() || (servers..all.len()).all(|own| host(own) != host(*server))
+    };
+    let mut free = (0..servers).filter(is_free);
+    for index in 0..all.len() {
+        let neighbour = match host(index) {
+            _ if is_one_host => Some(0),
+            Some(own) => (0..index).find(|other| host(*other) == Some(own)),
+            None if index >= servers => free.next(),
+            None => None,
+        };
+        cluster.nodes[index].site = neighbour.and_then(|other| cluster.nodes[other].site).or_else(|| {
+            cluster.sites.push(format!("host-{}", cluster.sites.len() + 1));
+            Some(cluster.sites.len() - 1)
+        });
+    }
+    // A host name and an IP address may refer to the same machine.
+    let is_mixed = known.iter().any(|own| own.is_numeric() != known[0].is_numeric());
+    let are_servers_known = (0..servers).all(|index| host(index).is_some());
+    let unknown: Vec<usize> =
+        (servers..all.len()).filter(|own| is_mixed || !are_servers_known || host(*own).is_none()).collect();
+    match unknown[..] {
+        [] if cluster.sites.len() == all.len() => {
+            cluster.sites.clear();
+            cluster.nodes.iter_mut().for_each(|node| node.site = None);
+        }
+        [] => {}
+        [only] => report.assume(&facts::SENTINEL_HOST, &cluster.nodes[only].name),
+        _ => report.assume(&facts::SENTINEL_HOST, ""),
+    }
+    if !are_servers_known {
+        report.assume(&facts::SERVER_HOSTS, "");
+    }
+}
