@@ -1,162 +1,210 @@
-//! The output of `kafka-topics --describe`, with any properties of a broker or a producer before or after it.
+//! Builds a cluster from topic descriptions, and any properties and controller lists that were pasted with them.
 
-use crate::scenario::{Refusal, words};
-use crate::survive::input::Report;
-use crate::survive::input::settings::{Settings, assumption_about, is_comment, refuse};
+use super::describe::{self, Topic};
+use super::rule::{ACKS, MIN_ISR, UNCLEAN};
+use super::servers::{self, Server};
+use super::{NODES_MAX, facts};
+use crate::scenario::{DOCUMENT_MAX, Refusal, words};
+use crate::survive::input::settings::option_value;
 use crate::survive::input::source::{Line, lines, whole};
-use crate::survive::model::{Cluster, Member, System};
-use std::collections::BTreeMap;
+use crate::survive::input::{Report, names};
+use crate::survive::model::facts::{UNUSED, UNUSED_FOR_FAILOVER};
+use crate::survive::model::partitions::{PARTITIONS_MAX, Partition};
+use crate::survive::model::{Cluster, System};
+use crate::survive::systems::kraft::import::{self as kraft, Voter};
+use crate::survive::systems::kraft::properties::{self, Property};
+use serde_json::{Map, Value};
+use std::collections::BTreeSet;
 
-/// Settings that could change the answer, also those that are used if they stand as `name=value`.
-const UNUSED: [&str; 7] = [
-    "min.insync.replicas",
-    "unclean.leader.election",
-    "acks",
-    "Adding Replicas",
-    "Removing Replicas",
-    "Observers",
-    "broker.rack",
-];
+/// The maximum size of the cluster's document, in bytes. It leaves room for the run that carries it.
+const SIZE_MAX: usize = DOCUMENT_MAX / 4 * 3;
 
-/// A line of a partition.
-struct Partition<'a> {
-    line: Line<'a>,
-    leader: Option<u32>,
-    replicas: Vec<u32>,
-    isr: Vec<u32>,
+type Settings = Map<String, Value>;
+
+/// Whether a text has a broker's properties or a topic's header.
+pub(super) fn is_part(text: &str) -> bool {
+    let starts = ["broker.id", "process.roles", "zookeeper.connect", MIN_ISR];
+    lines(text).any(|line| {
+        starts.iter().any(|start| line.text.starts_with(start)) || line.text.contains("PartitionCount:")
+    })
 }
 
-/// The word after a label such as `Isr:`; empty if the next label follows.
-fn field<'a>(line: Line<'a>, label: &str) -> Option<&'a str> {
-    let word = line.text.split_once(label)?.1.split_whitespace().next().unwrap_or_default();
-    Some(if word.contains(':') { "" } else { word })
-}
-
-/// Whether a text describes a partition.
-pub(super) fn is_description(text: &str) -> bool {
-    lines(text).any(|line| line.text.contains("Topic:") && line.text.contains("Partition:"))
-}
-
-fn partition(line: Line<'_>) -> Option<Partition<'_>> {
-    let ids = |label| {
-        field(line, label)?.split_terminator(',').map(|id| id.parse().ok()).collect::<Option<Vec<u32>>>()
-    };
-    let (replicas, isr) = (ids("Replicas:")?, ids("Isr:")?);
-    let is_whole =
-        !replicas.is_empty() && isr.iter().all(|id| replicas.contains(id)) && !line.text.ends_with(',');
-    is_whole.then_some(Partition { line, leader: field(line, "Leader:")?.parse().ok(), replicas, isr })
-}
-
-/// The `name=value` pairs of a line.
-fn pairs(line: Line<'_>) -> impl Iterator<Item = (&str, &str)> {
-    let text = line.text.split_once("Configs:").map_or(line.text, |(_, configs)| configs);
-    text.split(',').filter_map(|pair| pair.split_once('=')).map(|(name, value)| (name.trim(), value.trim()))
-}
-
-/// Reads the partition whose ISR has the least to spare.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
-    let mut settings = Settings::new(System::Kafka, notes);
-    let (mut partitions, mut topics) = (Vec::new(), BTreeMap::new());
-    let take = |settings: &mut Settings<'_>, line: Line<'_>| {
-        pairs(line).try_fold(false, |is_used, (name, value)| {
-            Ok::<_, Refusal>(
-                settings.take(line, name, if value == "-1" && name == "acks" { "all" } else { value })?
-                    || is_used,
-            )
-        })
-    };
-    for line in lines(text).filter(|line| !is_comment(*line)) {
-        if is_description(line.text) {
-            let expected = || {
-                refuse(
-                    line,
-                    words!("a whole line of `kafka-topics --describe`, with Leader, Replicas and Isr"),
-                )
-            };
-            partitions.push(partition(line).ok_or_else(expected)?);
-            settings.name_any(line, UNUSED[3..].iter().copied());
-        } else if let Some(topic) = field(line, "Topic:") {
-            topics.insert(topic, line);
-        } else if !take(&mut settings, line)? && (!line.is_prompt() || line.text.contains('=')) {
-            settings.name_any(line, UNUSED);
-        }
+    let (mut topics, properties) = (describe::read(text, report)?, properties::read(text, report));
+    if !topics.iter().all(Topic::is_complete) {
+        report.assume(&facts::PARTITIONS, "");
     }
-    let header = |partition: &Partition<'_>| topics.get(field(partition.line, "Topic:")?).copied();
-    let usual = settings.options.get("min.insync.replicas").and_then(serde_json::Value::as_i64).unwrap_or(1);
-    let spare = |partition: &&Partition<'_>| {
-        let least =
-            header(partition).and_then(|line| pairs(line).find(|(name, _)| *name == "min.insync.replicas"));
-        let least = least.and_then(|(_, value)| value.parse::<u32>().ok()).map_or(usual, i64::from);
-        (partition.isr.len() as i64 - least, least)
-    };
-    let Some(weakest) = partitions.iter().min_by_key(spare) else {
-        return Err(whole(words!("a description with a partition"), words!("a text without it")));
-    };
-    let line = weakest.line;
-    let leader = weakest.leader.filter(|id| weakest.isr.contains(id));
-    let leader = leader.ok_or_else(|| refuse(line, words!("a partition that has a leader")))?;
-    if let Some(header) = header(weakest) {
-        // What a topic sets comes before what a broker does.
-        pairs(header).for_each(|(name, _)| drop(settings.options.remove(name)));
-        take(&mut settings, header)?;
+    topics.retain(|topic| !topic.rows.is_empty());
+    let rows = || topics.iter().flat_map(|topic| &topic.rows);
+    let brokers: BTreeSet<u64> = rows().flat_map(|row| row.replicas.iter().copied()).collect();
+    let brokers: Vec<u64> = brokers.into_iter().collect();
+    let mut known = servers::configured(&properties, report);
+    let has_broker_file = known.iter().any(|own| own.id.is_some_and(|id| brokers.contains(&id)));
+    let voters = voters(text, &brokers, &known, report)?;
+    if let Some(own) = properties.iter().find(|own| own.name == "zookeeper.connect" && !voters.is_empty()) {
+        report.not_modelled(own.line, &UNUSED_FOR_FAILOVER, &own.name);
     }
-    if partitions.len() > 1 {
-        settings.notes.push(words!(
-            "Of {count} partitions, the answer is for the first whose ISR has the least to spare: \
-                 partition {number}.",
-            count = partitions.len(),
-            number = field(line, "Partition:").and_then(|number| number.parse::<u32>().ok()).unwrap_or(0)
+    let count = brokers.len() + voters.len().max(1);
+    if brokers.is_empty() {
+        return Err(whole(
+            words!("the output of `kafka-topics --describe`, with or without broker properties"),
+            words!("a text with no partitions"),
         ));
-        if topics.len() > 1 {
-            settings
-                .notes
-                .push(words!("Line {line} has it; the other topics are left out.", line = line.number));
-        }
+    } else if count > NODES_MAX {
+        return Err(whole(
+            words!("a cluster of at most {NODES_MAX} brokers and controllers", NODES_MAX),
+            words!("{count} nodes", count),
+        ));
     }
-    if weakest.isr.len() < weakest.replicas.len() {
-        settings.notes.push(words!("Replicas outside the ISR are taken to be down."));
+    known.extend(servers::registered(text, report));
+    let mut cluster = servers::cluster(&brokers, &voters, &known, report);
+    // The last member of an ISR stays listed after it fails, so only partitions with a leader show which brokers run.
+    let runs =
+        |id: &u64| !brokers.contains(id) || rows().any(|row| row.leader.is_some() && row.isr.contains(id));
+    for (node, id) in cluster.nodes.iter_mut().zip(brokers.iter().chain(voters.iter().map(|(id, _)| id))) {
+        node.started = runs(id);
     }
-    let unread =
-        ["acks", "min.insync.replicas"].into_iter().filter(|name| !settings.options.contains_key(*name));
-    settings.notes.extend(unread.filter_map(assumption_about));
-    let mut ids = weakest.replicas.clone();
-    ids.sort_by_key(|id| *id != leader);
-    // Some installers make a broker's id from its address.
-    let are_small = ids.iter().all(|id| *id <= 9_999);
-    let node = |(id, number): (&u32, u32)| Member {
-        started: weakest.isr.contains(id),
-        ..Member::new(format!("broker-{}", if are_small { *id } else { number }))
-    };
-    Ok(settings.finish(Cluster::new(System::Kafka, ids.iter().zip(1..u32::MAX).map(node).collect())))
+    cluster.complete_failover();
+    cluster.options = general_settings(&properties, report)?;
+    let (is_direct, is_remote) = (text.contains("--zookeeper"), text.contains("--bootstrap-server"));
+    let settings = topics.iter().map(|topic| {
+        let has = |label| topic.header.is_some_and(|line| line.text.contains(label));
+        // `Configs:` includes the broker's settings unless the tool read ZooKeeper directly. That was possible until
+        // 2.8, which is the version that added `TopicId`.
+        let is_effective = !is_direct && (is_remote || has("TopicId:"));
+        topic_settings(topic, &cluster.options, has("Configs:") && (is_effective || has_broker_file), report)
+    });
+    let mut settings = settings.collect::<Result<Vec<_>, _>>()?;
+    share_weakest(&mut settings, &mut cluster.options);
+    cluster.partitions = partitions(&topics, &settings, &brokers, &cluster);
+    if cluster.partitions.len() > PARTITIONS_MAX || cluster.to_value().to_string().len() > SIZE_MAX {
+        let found = words!("{count} distinct replica assignments", count = cluster.partitions.len());
+        return Err(whole(words!("a description of fewer topics (select them with `--topic`)"), found));
+    }
+    let version = (!rows().any(|row| row.has_elr)).then_some(&facts::VERSION);
+    let candidates = [&facts::PRODUCER_ACKS, &facts::MINIMUM, &facts::ELECTIONS, &facts::STOPPED];
+    for fact in candidates.into_iter().chain(version).filter(|fact| (fact.is_open)(&cluster, "")) {
+        report.assume(fact, "");
+    }
+    Ok(cluster)
 }
 
-#[cfg(test)]
-mod tests {
-    use crate::survive::import;
-    use crate::survive::import::tests::{TOPIC, notes, refusal, summary};
-    use serde_json::json;
-
-    #[test]
-    fn the_weakest_partition_counts_with_the_settings_of_its_topic() {
-        assert_eq!(summary(TOPIC), "broker-1 1, broker-3 1 unstarted, broker-2 1, controller 1 arbiter");
-        assert!(notes(TOPIC).contains("partition 1.") && notes(TOPIC).contains("No `acks` was read"));
-        let text = format!("min.insync.replicas=1\nacks = 1\n{}", TOPIC.replace(": ", ":"));
-        let options = import(&text).expect("a cluster").cluster.options;
-        assert_eq!(json!(options), json!({"acks": "1", "min.insync.replicas": 2}));
-        assert!(
-            notes(&format!("KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: 'true'\n{TOPIC}"))
-                .starts_with("Line 1: `unclean")
-        );
+/// The listed voters. Without a list, these are the servers with the controller role, if all brokers' files were pasted.
+fn voters(text: &str, brokers: &[u64], known: &[Server], report: &mut Report) -> Result<Vec<Voter>, Refusal> {
+    let listed = kraft::voters(text, report)?;
+    let ids: BTreeSet<u64> = known.iter().filter(|own| own.is_controller).filter_map(|own| own.id).collect();
+    let has_file = |id: &u64| known.iter().any(|own| own.id == Some(*id));
+    if !listed.is_empty() || ids.is_empty() {
+        return Ok(listed);
     }
+    report.assume(&facts::VOTERS, "");
+    Ok(if brokers.iter().all(has_file) {
+        ids.into_iter().map(|id| (id, String::new())).collect()
+    } else {
+        listed
+    })
+}
 
-    #[test]
-    fn what_cannot_be_answered_is_refused() {
-        assert_eq!(refusal(&format!("acks=0\n{TOPIC}")).path, "line 1");
-        for line in
-            ["Leader: none Replicas: 1,2 Isr: ", "Leader: 1 Replicas: 1,2", "Leader: 1 Replicas: 1,2 Isr: 1,"]
+/// Parses a setting, or returns `None` if it does not affect the results.
+fn setting(line: Line<'_>, name: &str, text: &str) -> Result<Option<Value>, Refusal> {
+    option_value(System::Kafka, line, name, if name == ACKS && text == "-1" { "all" } else { text })
+}
+
+/// The settings in the brokers' and producers' properties.
+fn general_settings(properties: &[Property<'_>], report: &mut Report) -> Result<Settings, Refusal> {
+    let mut settings = Settings::new();
+    for Property { line, name, value } in properties {
+        // Frameworks add a prefix, as in `spring.kafka.producer.acks`.
+        let name = if name.contains("producer.") && name.ends_with(".acks") { ACKS } else { name };
+        if let Some(own) = [MIN_ISR, UNCLEAN]
+            .into_iter()
+            .find(|own| name.ends_with(own) && (name != *own || value.contains("sensitive=")))
         {
-            assert_eq!(refusal(&format!("Topic: t Partition: 0 {line}")).path, "line 1", "{line}");
+            // The output of `kafka-configs`, or a prefixed name, may be about any topic or broker.
+            report.not_modelled(*line, &UNUSED, own);
+        } else if let Some(value) = setting(*line, name, value)?
+            && settings.insert(name.into(), value.clone()).is_some_and(|before| before != value)
+        {
+            report.assume(&facts::CONFLICT, name);
         }
     }
+    Ok(settings)
+}
+
+/// The known settings of a topic. `is_complete` means that an absent setting has its default.
+fn topic_settings(
+    topic: &Topic<'_>,
+    general: &Settings,
+    is_complete: bool,
+    report: &mut Report,
+) -> Result<Settings, Refusal> {
+    let mut settings = Settings::new();
+    for (name, default) in [(MIN_ISR, Value::from(1)), (UNCLEAN, false.into())] {
+        let pair = topic
+            .configs()
+            .filter_map(|item| item.split_once('='))
+            .filter(|(key, _)| key.trim() == name)
+            .last();
+        let own =
+            topic.header.zip(pair).map_or(Ok(None), |(line, (_, text))| setting(line, name, text.trim()))?;
+        let inherited = || {
+            general
+                .get(name)
+                .cloned()
+                .or(is_complete.then_some(default))
+                .inspect(|_| report.assume(&facts::DEFAULTS, ""))
+        };
+        settings.extend(own.or_else(inherited).map(|value| (name.to_owned(), value)));
+    }
+    Ok(settings)
+}
+
+/// Makes the least durable value of each setting the cluster's option, so that advice applies to the topics that need
+/// it. If a topic's value is unknown, the option stays unset and represents that value.
+fn share_weakest(topics: &mut [Settings], options: &mut Settings) {
+    for name in [MIN_ISR, UNCLEAN] {
+        let durability = |value: &Value| value.as_u64().unwrap_or(u64::from(value.as_bool() == Some(false)));
+        let weakest = topics.iter().map(|own| own.get(name)).min_by_key(|value| value.map(durability));
+        let Some(weakest) = weakest.flatten().cloned() else { continue };
+        for own in topics.iter_mut().filter(|own| own.get(name) == Some(&weakest)) {
+            own.remove(name);
+        }
+        options.insert(name.into(), weakest);
+    }
+}
+
+/// The first partition with each combination of replicas, leader, ISR and settings.
+fn partitions(
+    topics: &[Topic<'_>],
+    settings: &[Settings],
+    brokers: &[u64],
+    cluster: &Cluster,
+) -> Vec<Partition> {
+    let node = |id: &u64| &cluster.nodes[brokers.partition_point(|other| other < id)];
+    let name = |id: &u64| node(id).name.clone();
+    let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
+    for (index, (topic, options)) in topics.iter().zip(settings).enumerate() {
+        // The dots in a topic's name do not separate a host from its domain.
+        let dotless = topic.name.replace('.', "-");
+        let is_public = names::public(&dotless) == Some(dotless);
+        for row in &topic.rows {
+            let lagging: Vec<String> = row
+                .replicas
+                .iter()
+                .filter(|id| node(id).started && !row.isr.contains(id))
+                .map(name)
+                .collect();
+            if seen.insert(format!("{:?}", (&row.replicas, row.leader, &lagging, options))) {
+                all.push(Partition {
+                    topic: if is_public { topic.name.to_owned() } else { format!("topic-{}", index + 1) },
+                    number: row.number,
+                    replicas: row.replicas.iter().map(name).collect(),
+                    leader: row.leader.as_ref().map(name),
+                    lagging,
+                    options: options.clone(),
+                });
+            }
+        }
+    }
+    all
 }

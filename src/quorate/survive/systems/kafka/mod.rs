@@ -2,12 +2,18 @@
 
 crate::model::translations!(crate::survive::systems::kafka);
 
+mod describe;
+mod facts;
 mod import;
 mod rule;
 mod run;
+mod servers;
+#[cfg(test)]
+mod tests;
+mod topic;
 
 use super::failover::Failover;
-use super::{Descriptor, failover};
+use super::Descriptor;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
@@ -16,33 +22,36 @@ use crate::survive::model::rule::Rule;
 use crate::survive::model::{Attribute, Cluster, OptionKind};
 use crate::survive::simulation::Model;
 
+/// The maximum number of brokers and controllers together.
+const NODES_MAX: usize = 64;
+
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         arbiters: Arbiters::Controller("controller"),
         attributes: &[Attribute::Arbiter, Attribute::Host],
         options: &[
-            option("acks", OptionKind::Choice(&["all", "1"])),
-            option("min.insync.replicas", OptionKind::Number),
-            option("unclean.leader.election.enable", OptionKind::Flag),
+            option(rule::ACKS, OptionKind::Choice(&["all", "1"])),
+            option(rule::MIN_ISR, OptionKind::Number),
+            option(rule::UNCLEAN, OptionKind::Flag),
         ],
-        nodes_max: 16,
+        has_partitions: true,
+        nodes_max: NODES_MAX,
+        facts: facts::ALL,
         ..Profile::new("kafka", "Kafka", Design::Failover, new_rule, recovery)
     },
-    formats: &[Format {
-        is_private: true,
-        ..Format::new(6, Sign::Line(import::is_description), import::read)
-    }],
-    changes: &[],
-    model: Model { ids: failover::run::ids, ..Model::new(run::of) },
+    formats: &[Format { is_part: import::is_part, ..Format::new(6, Sign::Line(describe::is_description), import::read) }],
+    changes: &["alter", "reassign partitions", "election type", "add controller", "remove controller", "acks 0", "acks 1"],
+    deployment: super::Deployment { keywords: &["kafka", "strimzi"], commands: &["kafka-topics --describe"] },
+    model: Model { cast: run::cast, caveat: run::caveat, ..Model::new(run::of) },
 };
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Failover::new(cluster, rule::Kafka::new)?))
+    Ok(match cluster.partitions.is_empty() {
+        true => Box::new(Failover::new(cluster, rule::Kafka::new)?),
+        false => Box::new(topic::Topics::new(cluster)?),
+    })
 }
 
 fn recovery() -> Words {
-    words!(
-        "If the ISR is gone for good and the controller works, `kafka-leader-election.sh \
-                 --election-type unclean` elects another replica: the records that it missed are lost."
-    )
+    words!("If no in-sync replica can be restarted and the controllers have a quorum, `kafka-leader-election.sh --election-type unclean` elects another replica. Records that this replica lacks are lost permanently. See https://cwiki.apache.org/confluence/display/KAFKA/KIP-460%3A+Admin+Leader+Election+RPC")
 }

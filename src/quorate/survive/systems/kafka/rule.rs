@@ -1,49 +1,158 @@
-//! One partition of Kafka: the controller elects the first live member of the ISR, and the ISR changes only through the
-//! controller. A leader that is cut off from it does not learn that it was replaced.
+//! The failover rule for one Kafka partition.
+//!
+//! The controller elects the first live member of the ISR, and only the controller can change the ISR. A leader that is
+//! cut off from the controller does not learn that it has been replaced.
 
 use crate::model::{NodeId, NodeSet};
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::model::Cluster;
+use crate::scenario::{Place, Refusal, Words, words};
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Tally, Verdict};
 use crate::survive::model::options::Options;
+use crate::survive::model::partitions::Partition;
+use crate::survive::model::{Cluster, phrases};
 use crate::survive::systems::failover::{Controller, Net, State, tally};
 
+pub(super) const ACKS: &str = "acks";
+pub(super) const MIN_ISR: &str = "min.insync.replicas";
+pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
+pub(super) const MIN_ISR_MAX: u32 = 100;
+
+/// The replicas and settings of a partition.
+#[derive(Clone)]
 pub(super) struct Kafka {
     pub acks: &'static str,
-    /// At most the number of replicas, as in Kafka.
+    /// The effective minimum, which is at most the number of replicas.
     pub min_isr: u32,
+    /// Whether the configured minimum applies to writes and exceeds the number of replicas.
+    pub is_capped: bool,
     pub is_unclean: bool,
+    /// The replicas, in order of preference as leader.
+    pub order: Vec<NodeId>,
+    pub replicas: NodeSet,
+    /// The ISR before any failure. No other replica ever joins it as a follower.
+    pub isr: NodeSet,
+    /// The leader before any failure.
+    pub leader: Option<NodeId>,
 }
 
 impl Kafka {
+    /// A partition with a replica on every broker.
     pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
-        let (options, brokers) =
-            (Options(cluster), cluster.nodes.iter().filter(|node| !node.arbiter).count() as u32);
+        let brokers = NodeId::all(cluster.nodes.len()).filter(|id| !cluster.nodes[id.index()].arbiter);
+        Self::on(cluster, brokers.collect(), NodeSet::EMPTY, &Options(cluster))
+    }
+
+    /// A listed partition. The path of a refusal is relative to the partition.
+    pub fn of(cluster: &Cluster, partition: &Partition) -> Result<Self, Refusal> {
+        let id = |name: &String| cluster.nodes.iter().position(|node| node.name == *name).map(NodeId::at);
+        Place::named("options", &partition.options.clone().into()).fields(&[MIN_ISR, UNCLEAN])?;
+        let mut settings =
+            Cluster { options: cluster.options.clone(), ..Cluster::new(cluster.system, Vec::new()) };
+        settings.options.extend(partition.options.clone());
+        let order = partition.replicas.iter().filter_map(id).collect();
+        let own =
+            Self::on(cluster, order, partition.lagging.iter().filter_map(id).collect(), &Options(&settings))?;
+        let leader = partition
+            .leader
+            .as_ref()
+            .and_then(|name| id(name).filter(|id| own.isr.contains(*id)).or(own.leader));
+        Ok(Self { leader, ..own })
+    }
+
+    fn on(
+        cluster: &Cluster,
+        order: Vec<NodeId>,
+        lagging: NodeSet,
+        options: &Options<'_>,
+    ) -> Result<Self, Refusal> {
+        let (acks, minimum) = (options.choice(ACKS)?, options.number(MIN_ISR, 1, 1, MIN_ISR_MAX)?);
+        let isr =
+            || order.iter().copied().filter(|id| cluster.nodes[id.index()].started && !lagging.contains(*id));
         Ok(Self {
-            acks: options.choice("acks")?,
-            min_isr: options.number("min.insync.replicas", 1, 1, 100)?.min(brokers),
-            is_unclean: options.flag("unclean.leader.election.enable")?,
+            acks,
+            min_isr: minimum.min(order.len() as u32),
+            is_capped: acks == "all" && minimum as usize > order.len(),
+            is_unclean: options.flag(UNCLEAN)?,
+            replicas: order.iter().copied().collect(),
+            isr: isr().collect(),
+            leader: isr().next(),
+            order,
         })
     }
 
-    fn waits(&self) -> bool {
+    /// Whether a write waits for the whole ISR.
+    pub fn waits(&self) -> bool {
         self.acks == "all"
     }
 
-    fn isr(&self, net: &Net, followers: NodeSet) -> Tally {
-        tally(1 + followers.len(), net.servers.len(), if self.waits() { self.min_isr as usize } else { 1 })
+    /// The ISR size that a write needs.
+    pub fn need(&self) -> usize {
+        if self.waits() { self.min_isr as usize } else { 1 }
+    }
+
+    /// The state before any failure.
+    pub fn start(&self) -> State {
+        let primary = self.leader.unwrap_or(self.order[0]);
+        State {
+            primary,
+            in_sync: self.isr.minus(NodeSet::only(primary)),
+            registered: NodeSet::EMPTY,
+            is_promoted: false,
+            lost_with: None,
+            verdict: Verdict::Writes,
+            tally: Tally::default(),
+            clause: leader_stays,
+        }
+    }
+
+    fn copies(&self, followers: NodeSet) -> Tally {
+        tally(1 + followers.len(), self.order.len(), self.need())
+    }
+
+    fn preferred(&self, candidates: NodeSet) -> Option<NodeId> {
+        self.order.iter().copied().find(|id| candidates.contains(*id))
     }
 }
 
+/// The settings that protect the acknowledged writes of these partitions.
+pub(super) fn remedy(partitions: &[Kafka]) -> Option<Remedy> {
+    let (mut options, mut effects) = (Vec::new(), Vec::new());
+    if !partitions.iter().all(Kafka::waits) {
+        options.push((ACKS, "all".into()));
+        effects.push(words!("Producers then wait until all in-sync replicas have each write."));
+        // With a smaller ISR, a minimum of 2 would let a single failure stop writes.
+        if partitions.iter().filter(|own| own.min_isr == 1).map(|own| own.isr.len()).min() > Some(2) {
+            options.push((MIN_ISR, 2.into()));
+            effects.push(words!("A leader with no in-sync follower rejects writes."));
+        }
+    }
+    if partitions.iter().any(|own| own.is_unclean) {
+        options.push((UNCLEAN, false.into()));
+        effects.push(words!(
+            "A partition that loses its whole ISR stays offline instead of electing an out-of-date replica."
+        ));
+    }
+    Some(Remedy { options, effect: effects.into_iter().reduce(phrases::then)? })
+}
+
+pub(super) fn power_failure() -> Words {
+    words!(
+        "The table does not cover power failures, in which the last member of the ISR can lose unflushed writes. Eligible leader replicas (ELR) with min.insync.replicas=2 protect against one such failure."
+    )
+}
+
 fn leader_stays(_: Words, Tally { have, all, need }: Tally) -> Words {
-    words!("The leader stays; the ISR has {have} of {all} replicas and a write needs {need}", have, all, need)
+    words!(
+        "The leader does not change. The ISR has {have} of {all} replicas, and a write needs {need}",
+        have,
+        all,
+        need
+    )
 }
 
 fn elected(_: Words, Tally { have, all, need }: Tally) -> Words {
     words!(
-        "The controller elects another leader; the ISR has {have} of {all} replicas and a write \
-                 needs {need}",
+        "The controller elects a new leader. The ISR has {have} of {all} replicas, and a write needs {need}",
         have,
         all,
         need
@@ -51,43 +160,48 @@ fn elected(_: Words, Tally { have, all, need }: Tally) -> Words {
 }
 
 fn unfenced(_: Words, _: Tally) -> Words {
-    words!("The controller elects another leader, and the old one does not hear of it")
+    words!("The controller elects a new leader but cannot notify the old leader")
 }
 
 fn cannot_shrink(_: Words, Tally { have, all, .. }: Tally) -> Words {
     words!(
-        "The leader reaches {have} of the {all} in the ISR, and cannot shrink it without the \
-                 controller",
+        "The leader can reach {have} of {all} in-sync replicas, including itself, and cannot shrink the ISR without the controller",
         have,
         all
     )
 }
 
 fn no_leader(_: Words, _: Tally) -> Words {
-    words!("The leader is gone, and no member of the ISR reaches the controller")
+    words!("The leader is down, and no in-sync replica can reach an active controller")
+}
+
+fn offline(_: Words, _: Tally) -> Words {
+    words!("The partition is already offline because it has no leader")
 }
 
 impl Controller for Kafka {
     fn settle(&self, net: &Net, before: &State) -> State {
-        let (old, live, isr) = (before.primary, net.registered, before.in_sync);
-        let followers = |leader: NodeId| net.replicas(leader).and(live);
-        if live.contains(old) {
-            return State {
-                in_sync: followers(old),
-                ..before.stays(self.isr(net, followers(old)), leader_stays)
-            };
+        if self.leader.is_none() {
+            return before.with(Verdict::Stops, tally(0, self.order.len(), 1), offline);
         }
-        let unclean = || live.iter().next().filter(|_| self.is_unclean);
-        let Some(new) = live.and(isr).iter().next().or_else(unclean) else {
+        let (old, live, isr) = (before.primary, net.registered, before.in_sync);
+        let followers = |leader: NodeId| net.replicas(leader).and(live).and(self.isr);
+        if live.contains(old) {
+            let in_sync = followers(old);
+            return State { in_sync, ..before.stays(self.copies(in_sync), leader_stays) };
+        }
+        let unclean = || self.preferred(live).filter(|_| self.is_unclean);
+        let Some(new) = self.preferred(live.and(isr)).or_else(unclean) else {
             let reached = tally(1 + net.replicas(old).and(isr).len(), 1 + isr.len(), 1 + isr.len());
             return match net.up.contains(old) {
                 true if self.waits() && !reached.is_met() => before.stays(reached, cannot_shrink),
-                true => before.stays(self.isr(net, isr), leader_stays),
+                true => before.stays(self.copies(isr), leader_stays),
                 false => before.with(Verdict::Stops, tally(0, 1 + isr.len(), 1), no_leader),
             };
         };
-        let mut state = before.passes_to(new, self.isr(net, followers(new)), elected);
-        if !self.waits() && net.up.contains(old) {
+        let mut state = before.passes_to(new, self.copies(followers(new)), elected);
+        // The old leader keeps acknowledging writes if it does not have to wait for a follower.
+        if net.up.contains(old) && (!self.waits() || isr.is_empty() && self.min_isr == 1) {
             (state.verdict, state.clause) = (Verdict::BothSides, unfenced);
         }
         let lost_with = if self.waits() { (!isr.contains(new)).then_some(isr) } else { Some(NodeSet::EMPTY) };
@@ -95,36 +209,32 @@ impl Controller for Kafka {
     }
 
     fn data_caveat(&self) -> Option<Words> {
-        self.is_unclean.then(|| {
-            words!(
-                "No row loses an acknowledged write. But unclean elections are on: once the ISR is gone, the \
-             controller elects a replica that has fallen behind, and what that one missed is lost."
-            )
+        if self.is_unclean {
+            return Some(words!(
+                "Unclean elections are on. No failure in the table triggers one, but if the whole ISR fails, the controller can elect an out-of-date replica and lose acknowledged writes. With unclean.leader.election.enable=false, the partition stays offline instead."
+            ));
+        }
+        (self.waits() && self.min_isr == 1 && self.order.len() > 2).then(|| {
+            words!("No failure in the table loses an acknowledged write, unless you force a recovery or all copies are destroyed. However, with min.insync.replicas=1, the leader may have the only copy. A value of 2 prevents this, but stops writes while only one replica is in sync.")
         })
     }
 
     fn sentence(&self) -> Words {
         match self.waits() {
             true => words!(
-                "With acks=all, Kafka acknowledges a write when the whole ISR has it, which must have a \
-                 size of at least {need}.",
+                "With acks=all, Kafka acknowledges a write once all in-sync replicas (the ISR) have it. The minimum ISR size is {need}.",
                 need = self.min_isr
             ),
             false => words!("With acks=1, Kafka acknowledges a write when the leader has it."),
         }
     }
 
+    fn assumptions(&self) -> Vec<Words> {
+        self.is_capped.then(|| words!("min.insync.replicas exceeds the replication factor, so it is capped at {need}, as in Kafka 3.7 and later. Earlier versions reject every write with acks=all.", need = self.min_isr)).into_iter().collect()
+    }
+
     fn notes(&self) -> Vec<Words> {
-        vec![
-            words!(
-                "The brokers are the replicas of one partition. One node stands for all controllers, \
-                 and its loss for that of their quorum."
-            ),
-            words!(
-                "Beyond these rows, a power cut takes what the last member of the ISR has not flushed; \
-                 eligible leader replicas with min.insync.replicas of 2 survive one."
-            ),
-        ]
+        vec![words!("The results are for one partition that has a replica on every broker."), power_failure()]
     }
 
     fn window(&self, _: bool, _: Verdict) -> Option<Words> {
@@ -140,7 +250,6 @@ impl Controller for Kafka {
     }
 
     fn remedy(&self) -> Option<Remedy> {
-        let clean = self.is_unclean.then(|| ("unclean.leader.election.enable", false.into()));
-        (!self.waits()).then(|| Remedy::waiting([("acks", "all".into())].into_iter().chain(clean).collect()))
+        remedy(std::slice::from_ref(self))
     }
 }

@@ -1,84 +1,141 @@
-//! Kafka's `controller.quorum.voters`, as a property or as a variable of a container, and the `CurrentVoters` that
-//! `kafka-metadata-quorum describe --status` prints.
+//! Reads the KRaft voters from `controller.quorum.voters` or the output of `kafka-metadata-quorum describe`.
+//!
+//! No message quotes a line, because the input has addresses and may have passwords.
 
-use crate::scenario::{Refusal, words};
+use super::properties;
+use crate::scenario::{Found, Refusal, words};
 use crate::survive::input::lists::Lists;
-use crate::survive::input::source::{Line, left_out, lines};
+use crate::survive::input::settings::refuse;
+use crate::survive::input::source::{Line, lines};
 use crate::survive::input::{Report, json, names};
+use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 const VOTERS: &str = "controller.quorum.voters";
-/// What stands in place of [`VOTERS`] where the voters can change while the cluster runs.
+/// Replaces [`VOTERS`] in a dynamic quorum. It need not list all voters.
 const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
 const QUOTES: [char; 2] = ['"', '\''];
 
-/// A controller's id, and its host if that is known.
-type Voter = (u64, String);
+/// The fields of `describe --status` other than the voters.
+const STATUS: [&str; 8] = [
+    "ClusterId",
+    "LeaderId",
+    "LeaderEpoch",
+    "HighWatermark",
+    "MaxFollowerLag",
+    "MaxFollowerLagTimeMs",
+    "CurrentObservers",
+    "Observers",
+];
+/// The lag, in records, above which a voter may be down.
+const LAG_MAX: u64 = 100;
+/// The largest node ID that appears in names. Some installers derive larger IDs from addresses.
+pub(in crate::survive) const PUBLIC_ID_MAX: u64 = 9_999;
+
+/// A controller's ID, and its host, which is empty if it is unknown.
+pub(in crate::survive) type Voter = (u64, String);
 
 /// Whether a text names the controllers.
 pub(super) fn is_config(text: &str) -> bool {
     lines(text).any(|line| {
         line.text.starts_with("CurrentVoters:")
+            || is_heading(line)
             || [VOTERS, BOOTSTRAP].iter().any(|key| value(line, key).is_some())
     })
 }
 
 /// Reads the controllers.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
-    let (mut found, mut others, mut rest) = (Vec::new(), Vec::new(), lines(text).peekable());
-    while let Some(line) = rest.next() {
-        let voters = if let Some(list) = line.text.strip_prefix("CurrentVoters:") {
-            current(list).ok_or_else(|| {
-                line.refuse(words!("a whole list of voters, as `kafka-metadata-quorum` prints it"))
-            })?
-        } else if let Some(start) = value(line, VOTERS) {
-            // Kubernetes has the name of a variable on one line, and its value on the next.
-            let below = rest.next_if(|next| start.is_empty() && next.text.starts_with("value:"));
-            let mut list = below.map_or(start, |next| unfolded(&next.text["value:".len()..])).to_owned();
-            while let Some(next) = rest.next_if(|next| continues(&list, next.text)) {
-                list.truncate(list.trim_end_matches('\\').len());
-                list.push_str(next.text);
-            }
-            configured(&list)
-                .ok_or_else(|| line.refuse(words!("a list of voters such as `1@host:9093,2@other:9093`")))?
-        } else {
-            let is_stray =
-                value(line, BOOTSTRAP).is_some() || voter(line.text).is_some() || is_replica(line.text);
-            others.extend(is_stray.then_some(line));
-            continue;
-        };
-        if ids(&voters).len() < voters.len() {
-            return Err(line.refuse(words!("a list of voters with different ids")));
-        }
-        found.push((line, voters));
+    properties::read(text, report);
+    let (ids, mut nodes): (Vec<u64>, Vec<Member>) =
+        voters(text, report)?.into_iter().map(|(id, host)| (id, Member::new(host))).unzip();
+    if let Some(line) = lines(text).find(|line| nodes.is_empty() && is_config(line.text)) {
+        return Err(Refusal {
+            found: Found::Value(words!("no list of voters")),
+            ..refuse(line, words!("followed by the output of `kafka-metadata-quorum describe --status`"))
+        });
     }
-    let (ids, mut nodes): (Vec<u64>, Vec<Member>) = with_hosts(&found)
-        .last(Voter::clone, notes)
-        .into_iter()
-        .map(|(_, (id, host))| (id, Member::new(host)))
-        .unzip();
-    if let Some(line) = others.first().filter(|_| nodes.is_empty()) {
-        return Err(line.refuse(words!(
-            "followed by the output of `kafka-metadata-quorum describe --status`, which has the voters"
-        )));
-    }
-    notes.extend(left_out(others));
-    // Some installers make a controller's id from its address.
-    let are_small = ids.iter().all(|&id| id <= 9_999);
+    let are_small = ids.iter().all(|&id| id <= PUBLIC_ID_MAX);
     names::assign(&mut nodes, |index| {
         format!("controller-{}", if are_small { ids[index] } else { index as u64 + 1 })
     });
     Ok(Cluster::new(System::KRaft, nodes))
 }
 
+/// Reads the last list of voters. The result is empty if there is none.
+pub(in crate::survive) fn voters(text: &str, report: &mut Report) -> Result<Vec<Voter>, Refusal> {
+    let (mut found, mut rest) = (Vec::new(), lines(text).peekable());
+    while let Some(line) = rest.next() {
+        let voters = if let Some(list) = line.text.strip_prefix("CurrentVoters:") {
+            current(list).ok_or_else(|| {
+                refuse(line, words!("a complete list of voters from `kafka-metadata-quorum`"))
+            })?
+        } else if let Some(start) = value(line, VOTERS) {
+            // Kubernetes has the name of a variable on one line, and its value on the next.
+            let below = rest
+                .next_if(|next| start.is_empty() && next.text.starts_with("value:"))
+                .inspect(|next| report.account(*next));
+            let mut list = below.map_or(start, |next| unfolded(&next.text["value:".len()..])).to_owned();
+            while let Some(next) = rest.next_if(|next| continues(&list, next.text)) {
+                list.truncate(list.trim_end_matches('\\').len());
+                list.push_str(next.text);
+                report.account(next);
+            }
+            configured(&list)
+                .ok_or_else(|| refuse(line, words!("a list of voters such as `1@host:9093,2@other:9093`")))?
+        } else if is_heading(line) {
+            let mut voters = Vec::new();
+            while let Some(row) = rest.next_if(|next| replica(next.text).is_some()) {
+                report.account(row);
+                if let Some((id, lag)) = replica(row.text).filter(|_| !row.text.ends_with("Observer")) {
+                    check_lag(row, lag, report);
+                    voters.push((id, String::new()));
+                }
+            }
+            voters
+        } else {
+            account_context(line, report);
+            continue;
+        };
+        if ids(&voters).len() < voters.len() {
+            return Err(refuse(line, words!("a list of voters with distinct IDs")));
+        }
+        report.account(line);
+        found.push((line, voters));
+    }
+    Ok(with_hosts(&found).last(Voter::clone, report).into_iter().map(|(_, voter)| voter).collect())
+}
+
+/// Accounts for the lines that usually surround a list of voters.
+fn account_context(line: Line<'_>, report: &mut Report) {
+    let (label, rest) = line.text.split_once(':').unwrap_or_default();
+    let is_docker = ["docker run ", "-e "].iter().any(|start| line.text.starts_with(start))
+        && !line.text.contains("KAFKA_");
+    if STATUS.contains(&label) || line.text == "environment:" || is_docker {
+        report.account(line);
+    }
+    if label == "MaxFollowerLag" {
+        check_lag(line, rest, report);
+    }
+}
+
+fn check_lag(line: Line<'_>, lag: &str, report: &mut Report) {
+    if lag.trim().parse::<u64>().is_ok_and(|lag| lag > LAG_MAX) {
+        report.assume(&UNUSED, "MaxFollowerLag");
+        report.notes.push(words!(
+            "Line {line}: a controller is far behind the leader, so it may be down.",
+            line = line.number
+        ));
+    }
+}
+
 fn ids(voters: &[Voter]) -> BTreeSet<u64> {
     voters.iter().map(|(id, _)| *id).collect()
 }
 
-/// The lists, in which a voter without a host has that from the last list of the same ids that gives one.
+/// Fills in missing hosts from the last list that has the same IDs.
 fn with_hosts<'a>(found: &[(Line<'a>, Vec<Voter>)]) -> Lists<'a, Voter> {
     let mut hosts: BTreeMap<_, BTreeMap<u64, String>> = BTreeMap::new();
     for (_, voters) in found {
@@ -98,7 +155,7 @@ fn with_hosts<'a>(found: &[(Line<'a>, Vec<Voter>)]) -> Lists<'a, Voter> {
     lists
 }
 
-/// What follows a key that is set, also in the form `KAFKA_CONTROLLER_QUORUM_VOTERS`.
+/// The value of a key, which may also be spelled like `KAFKA_CONTROLLER_QUORUM_VOTERS`.
 fn value<'a>(line: Line<'a>, key: &str) -> Option<&'a str> {
     let at = line.text.to_ascii_lowercase().replace('_', ".").find(key)?;
     let rest = line.text[at + key.len()..].trim_start_matches(QUOTES).trim_start();
@@ -113,12 +170,19 @@ fn unfolded(value: &str) -> &str {
     value.trim_start_matches([' ', '\t', '>', '|', '-'])
 }
 
-/// Whether a line is a voter's row of `describe --replication`.
-fn is_replica(line: &str) -> bool {
-    line.starts_with(|c: char| c.is_ascii_digit()) && (line.ends_with("Leader") || line.ends_with("Follower"))
+/// Whether a line is the heading of `describe --replication`.
+fn is_heading(line: Line<'_>) -> bool {
+    line.text.starts_with("NodeId") && line.text.contains("LogEndOffset")
 }
 
-/// Whether a list goes on in the next line.
+/// The ID and the lag in a row of `describe --replication`.
+fn replica(row: &str) -> Option<(u64, &str)> {
+    let cells: Vec<&str> = row.split_whitespace().filter(|cell| !matches!(*cell, "ms" | "ago")).collect();
+    let [id, .., lag, _, _, "Leader" | "Follower" | "Observer"] = cells[..] else { return None };
+    Some((id.parse().ok()?, lag))
+}
+
+/// Whether a list continues on the next line.
 fn continues(list: &str, next: &str) -> bool {
     let start = next.trim_start_matches([',', '"', '\'']).split('@').next().unwrap_or_default();
     list.ends_with(",\\") || next.contains('@') && start.parse::<u64>().is_ok()
@@ -183,7 +247,17 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_a_whole_list_is_refused() {
+    fn replication_rows_give_the_voters_and_their_lag() {
+        let text = "NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n\
+                    7 900 0 1 1 Leader\n8 900 0 1 1 Follower\n1 0 900 1 1 Observer";
+        assert_eq!((summary(text), notes(text)), ("controller-7 1, controller-8 1".into(), String::new()));
+        assert!(
+            notes(&text.replace("Observer", "Follower")).starts_with("Line 4: a controller is far behind")
+        );
+    }
+
+    #[test]
+    fn incomplete_lists_are_rejected() {
         for rest in [
             "voters=1@a:9093,2b:9093",
             "voters=1@a:9093,1@b:9093",

@@ -2,7 +2,8 @@
 
 crate::model::translations!(crate::survive::systems::kraft);
 
-mod import;
+pub(super) mod import;
+pub(super) mod properties;
 
 use super::raft::{Dialect, Raft};
 use super::{Descriptor, raft};
@@ -19,6 +20,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     formats: &[Format::new(12, Sign::Line(import::is_config), import::read)],
     changes: &["add controller", "remove controller"],
+    deployment: super::Deployment { keywords: &["kraft", "kafkanodepool", "controller_quorum"], commands: &["kafka-metadata-quorum describe --status"] },
     model: raft::MODEL,
 };
 
@@ -29,25 +31,23 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 const DIALECT: Dialect = Dialect {
     pre_vote_since: Some("Kafka 4.0"),
     unstarted: || {
-        words!("A controller in `controller.quorum.voters` counts, started or not; an observer does not.")
+        words!("Every controller in `controller.quorum.voters` counts towards the quorum size, even if it has not started. Observers do not count.")
     },
-    data_at_risk: || words!("can lose all if disks return empty"),
+    data_at_risk: || words!("can lose metadata if disks are replaced"),
     data_caveat: || {
-        Some(words!("No row loses an acknowledged write, unless controllers return with empty disks."))
+        Some(words!("None of these failures loses an acknowledged write, unless controllers restart with empty disks."))
     },
     ..Dialect::new(notes)
 };
 
 fn notes(_: &Cluster) -> Vec<Words> {
     vec![words!(
-        "The answers are for Kafka's controllers: without their quorum no metadata changes, and \
-                 no partition gets a new leader. The replicas of topics are not modelled."
+        "The results apply to Kafka's controllers, not to topic replicas. Without a controller quorum, metadata cannot change and no partition can get a new leader."
     )]
 }
 
 fn recovery() -> Words {
     words!(
-        "KRaft has no supported way to force a survivor: controllers that return with empty disks can elect \
-             one of themselves, and erase all metadata."
+        "Bring back a majority of the controllers with their metadata logs intact. If a majority starts with empty log directories, it can elect a leader that lacks committed metadata. See https://github.com/apache/kafka/blob/trunk/docs/operations/kraft.md"
     )
 }

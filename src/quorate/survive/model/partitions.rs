@@ -1,0 +1,137 @@
+//! Partitions, each of which is replicated on some of a cluster's servers.
+//!
+//! A cluster that lists none has a single partition on all its servers.
+
+use super::check::{check_name, refusal};
+use super::document::{options, whole};
+use super::{Cluster, NAME_MAX, System};
+use crate::scenario::{Place, Refusal, words};
+use serde_json::{Map, Value, json};
+
+/// The maximum number of partitions that a cluster lists.
+pub(in crate::survive) const PARTITIONS_MAX: usize = 2_000;
+
+const FIELDS: &[&str] = &["topic", "partition", "replicas", "leader", "lagging", "options"];
+
+/// A partition of a topic. It refers to servers by name.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::survive) struct Partition {
+    pub topic: String,
+    pub number: u32,
+    /// The replicas, in order of preference as leader.
+    pub replicas: Vec<String>,
+    /// `None` if the partition is offline.
+    pub leader: Option<String>,
+    /// The replicas that are out of sync even while their server runs.
+    pub lagging: Vec<String>,
+    /// The topic's settings, which override the cluster's.
+    pub options: Map<String, Value>,
+}
+
+impl Partition {
+    pub(super) fn read(place: &Place<'_>, system: System) -> Result<Self, Refusal> {
+        let fields = place.fields(FIELDS)?;
+        let name = |place: &Place<'_>| place.text(NAME_MAX).map(str::to_owned);
+        let names = |list: Place<'_>, least| -> Result<Vec<String>, Refusal> {
+            list.items(least, system.nodes_max())?.iter().map(name).collect()
+        };
+        let replicas = names(fields.need("replicas"), 1)?;
+        Ok(Self {
+            topic: name(&fields.need("topic"))?,
+            number: whole(&fields.need("partition"), u32::MAX.into())? as u32,
+            leader: match place.value().and_then(|value| value.get("leader")) {
+                None => replicas.first().cloned(),
+                Some(Value::Null) => None,
+                Some(_) => Some(name(&fields.need("leader"))?),
+            },
+            replicas,
+            lagging: fields.get("lagging").map_or(Ok(Vec::new()), |list| names(list, 0))?,
+            options: fields.get("options").map_or(Ok(Map::new()), |place| options(&place, system))?,
+        })
+    }
+
+    pub(super) fn to_value(&self) -> Value {
+        let mut value = json!({"topic": self.topic, "partition": self.number, "replicas": self.replicas});
+        if self.leader.as_ref() != self.replicas.first() {
+            value["leader"] = json!(self.leader);
+        }
+        if !self.lagging.is_empty() {
+            value["lagging"] = json!(self.lagging);
+        }
+        if !self.options.is_empty() {
+            value["options"] = self.options.clone().into();
+        }
+        value
+    }
+}
+
+impl Cluster {
+    /// Renames a node, and updates the hosts and partitions that refer to it.
+    #[doc(hidden)]
+    pub fn rename_node(&mut self, node: usize, name: &str) {
+        let Some(own) = self.nodes.get_mut(node) else { return };
+        let old = std::mem::replace(&mut own.name, name.to_owned());
+        let hosts = self.nodes.iter_mut().map(|node| &mut node.host);
+        let replicas = self
+            .partitions
+            .iter_mut()
+            .flat_map(|own| own.replicas.iter_mut().chain(&mut own.lagging).chain(&mut own.leader));
+        for reference in hosts.chain(replicas).filter(|reference| **reference == old) {
+            name.clone_into(reference);
+        }
+    }
+
+    /// Removes a node and its replicas. The other nodes on its machine still share that machine.
+    ///
+    /// If the node had the only replica of a partition, the cluster then fails [`Cluster::check`].
+    #[doc(hidden)]
+    pub fn remove_node(&mut self, node: usize) {
+        if node >= self.nodes.len() {
+            return;
+        }
+        let old = self.nodes.remove(node).name;
+        let mut guests = self.nodes.iter_mut().filter(|node| node.host == old);
+        if let Some(first) = guests.next() {
+            first.host.clear();
+            guests.for_each(|guest| guest.host.clone_from(&first.name));
+        }
+        for own in &mut self.partitions {
+            own.replicas.retain(|name| *name != old);
+            own.lagging.retain(|name| *name != old);
+            if own.leader.as_ref() == Some(&old) {
+                own.leader = own.replicas.iter().find(|name| !own.lagging.contains(name)).cloned();
+            }
+        }
+    }
+
+    pub(super) fn check_partitions(&self) -> Result<(), Refusal> {
+        if !self.partitions.is_empty() && !self.system.profile().has_partitions {
+            let expected = words!("omitted, because {system} has no topics", system = self.system.name());
+            return Err(refusal("partitions", self.to_value()["partitions"].take(), expected));
+        }
+        for (index, own) in self.partitions.iter().enumerate() {
+            let path = |field: &str| format!("partitions[{index}].{field}");
+            check_name(&own.topic, || path("topic"))?;
+            if own.replicas.is_empty() {
+                return Err(refusal(&path("replicas"), 0, words!("at least 1 broker")));
+            }
+            for (at, name) in own.replicas.iter().enumerate() {
+                if own.replicas[..at].contains(name)
+                    || !self.nodes.iter().any(|node| node.name == *name && !node.arbiter)
+                {
+                    let expected = words!("a list of distinct brokers from `nodes`");
+                    return Err(refusal(&path("replicas"), name.as_str(), expected));
+                }
+            }
+            if let Some(name) = own.lagging.iter().find(|name| !own.replicas.contains(name)) {
+                return Err(refusal(&path("lagging"), name.as_str(), words!("a subset of `replicas`")));
+            }
+            if let Some(name) =
+                own.leader.as_ref().filter(|name| !own.replicas.contains(name) || own.lagging.contains(name))
+            {
+                return Err(refusal(&path("leader"), name.as_str(), words!("an in-sync replica or null")));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,277 @@
+//! The facts that a pasted Kafka cluster may leave unknown.
+
+use super::rule::{ACKS, Kafka, MIN_ISR, MIN_ISR_MAX, UNCLEAN};
+use crate::model::{NodeId, NodeSet};
+use crate::scenario::words;
+use crate::survive::model::damage::Damage;
+use crate::survive::model::facts::{Fact, Scope};
+use crate::survive::model::{Cluster, Loss, SITES_MAX, Step, phrases};
+
+pub(super) const ALL: &[Fact] = &[
+    PRODUCER_ACKS,
+    MINIMUM,
+    ELECTIONS,
+    DEFAULTS,
+    CONFLICT,
+    VERSION,
+    PARTITIONS,
+    REASSIGNMENT,
+    STOPPED,
+    CONTROLLERS,
+    VOTERS,
+    CONTROLLER_HOSTS,
+    CONTROLLER_SITES,
+    BROKER_HOSTS,
+    RACKS,
+];
+
+/// Whether writes are accepted, but not whether they are durable.
+const WRITES: Scope = Scope::When(|_, _| true);
+
+pub(super) const PRODUCER_ACKS: Fact = Fact {
+    is_open: |cluster, _| !cluster.options.contains_key(ACKS),
+    ..Fact::new(
+        ACKS,
+        |_| phrases::name(ACKS),
+        |_| words!("Producers are assumed to use acks=all. If yours use acks=1, add the line `acks=1`."),
+    )
+};
+
+pub(super) const MINIMUM: Fact = Fact {
+    is_open: |cluster, _| !cluster.options.contains_key(MIN_ISR),
+    alternatives: |cluster, _| [2, 3, MIN_ISR_MAX].map(|count| cluster.with_option(MIN_ISR, count)).into(),
+    ..Fact::new(
+        MIN_ISR,
+        |_| phrases::name(MIN_ISR),
+        |_| {
+            words!(
+                "min.insync.replicas is assumed to be 1. Paste the topic's `Configs:` line and a broker's `server.properties`."
+            )
+        },
+    )
+};
+
+pub(super) const ELECTIONS: Fact = Fact {
+    is_open: |cluster, _| !cluster.options.contains_key(UNCLEAN),
+    alternatives: |cluster, _| vec![cluster.with_option(UNCLEAN, true)],
+    ..Fact::new(
+        UNCLEAN,
+        |_| words!("unclean elections"),
+        |_| {
+            words!(
+                "Unclean leader elections are assumed to be off. Paste the topic's `Configs:` line and a broker's `server.properties`."
+            )
+        },
+    )
+};
+
+pub(super) const DEFAULTS: Fact = Fact::new(
+    "broker-defaults",
+    |_| words!("the brokers' defaults"),
+    |_| {
+        words!(
+            "A setting that is missing from `Configs:` is assumed to have the same value on all servers: the value in the pasted properties, or else Kafka's default."
+        )
+    },
+);
+
+pub(super) const CONFLICT: Fact = Fact {
+    scope: Scope::Everything,
+    ..Fact::new("conflict", phrases::name, |name| {
+        words!(
+            "The input has different values for `{name}`, and the last is assumed to apply. Paste only the value that applies.",
+            name
+        )
+    })
+};
+
+pub(super) const VERSION: Fact = Fact {
+    is_open: |cluster, _| {
+        cluster.partitions.iter().any(|own| Kafka::of(cluster, own).is_ok_and(|own| own.is_capped))
+    },
+    scope: WRITES,
+    ..Fact::new(
+        "version",
+        |_| words!("the Kafka version"),
+        |_| {
+            words!(
+                "Kafka is assumed to be version 3.7 or later. The version does not matter if you lower min.insync.replicas to the replication factor."
+            )
+        },
+    )
+};
+
+pub(super) const PARTITIONS: Fact = Fact {
+    scope: Scope::Everything,
+    ..Fact::new(
+        "other-partitions",
+        |_| words!("unlisted partitions"),
+        |_| {
+            words!(
+                "Any unlisted partitions are assumed to be no weaker than the listed ones. Paste the complete output of `kafka-topics --describe`, including the `PartitionCount` line."
+            )
+        },
+    )
+};
+
+pub(super) const REASSIGNMENT: Fact = Fact {
+    scope: Scope::Everything,
+    ..Fact::new(
+        "reassignment",
+        |_| words!("a reassignment in progress"),
+        |_| {
+            words!(
+                "A partition is being reassigned, and is assumed to keep its current ISR. Describe the topic again after the reassignment."
+            )
+        },
+    )
+};
+
+pub(super) const STOPPED: Fact = Fact {
+    is_open: |cluster, _| cluster.nodes.iter().any(|node| !node.started),
+    alternatives: |cluster, _| vec![running_but_lagging(cluster)],
+    ..Fact::new(
+        "stopped-brokers",
+        |_| words!("out-of-sync brokers"),
+        |_| {
+            words!(
+                "A broker that is not in sync for any online partition is assumed to be down. Describe the topic again once the broker has caught up."
+            )
+        },
+    )
+};
+
+pub(super) const CONTROLLERS: Fact = Fact {
+    is_open: |cluster, _| arbiters(cluster).len() == 1 && !separate_machines(cluster, true).is_empty(),
+    scope: Scope::When(may_lose_unknown_quorum),
+    ..Fact::new(
+        "controllers",
+        |_| words!("where the controllers run"),
+        |_| {
+            words!(
+                "The controllers are unknown. There are assumed to be at least three, each on its own machine. Paste `controller.quorum.voters` or the output of `kafka-metadata-quorum describe --status`. For ZooKeeper, add each server as a controller with its host."
+            )
+        },
+    )
+};
+
+pub(super) const VOTERS: Fact = Fact {
+    scope: WRITES,
+    ..Fact::new(
+        "voters",
+        |_| words!("which controllers vote"),
+        |_| {
+            words!(
+                "Every controller is assumed to have joined the quorum as a voter. Paste the output of `kafka-metadata-quorum describe --status`."
+            )
+        },
+    )
+};
+
+pub(super) const CONTROLLER_HOSTS: Fact = Fact {
+    is_open: |cluster, _| !separate_machines(cluster, true).is_empty(),
+    scope: Scope::When(may_lose_listed_quorum),
+    ..Fact::new("controller-hosts", CONTROLLERS.name, |_| {
+        words!(
+            "Dedicated controllers are assumed to have their own machines. Paste `controller.quorum.voters` and the output of `kafka-broker-api-versions`. Both must use host names, or both IP addresses."
+        )
+    })
+};
+
+pub(super) const CONTROLLER_SITES: Fact = Fact {
+    is_open: |cluster, _| {
+        !cluster.sites.is_empty() && cluster.at(None).any(|node| cluster.nodes[node].arbiter)
+    },
+    scope: Scope::When(|_, steps| {
+        steps.iter().flat_map(|step| &step.losses).any(|loss| matches!(loss, Loss::Site(_) | Loss::Link(..)))
+    }),
+    ..Fact::new(
+        "controller-sites",
+        |_| words!("the controllers' sites"),
+        |_| {
+            words!(
+                "Controllers without a site are assumed to run outside the brokers' sites. Assign a site to each controller."
+            )
+        },
+    )
+};
+
+pub(super) const BROKER_HOSTS: Fact = Fact::new(
+    "broker-hosts",
+    |_| words!("where the brokers run"),
+    |_| {
+        words!(
+            "Brokers with unknown addresses are assumed to run on different machines. Paste the output of `kafka-broker-api-versions`."
+        )
+    },
+);
+
+pub(super) const RACKS: Fact = Fact {
+    is_open: |cluster, _| cluster.sites.is_empty(),
+    ..Fact::new(
+        "racks",
+        |_| phrases::name("broker.rack"),
+        |_| {
+            words!(
+                "Rack failures are not analysed. That requires the `broker.rack` of every broker, and at most {SITES_MAX} racks. Paste the output of `kafka-broker-api-versions`.",
+                SITES_MAX
+            )
+        },
+    )
+};
+
+fn running_but_lagging(cluster: &Cluster) -> Cluster {
+    let mut other = cluster.clone();
+    for node in other.nodes.iter_mut().filter(|node| !node.started) {
+        node.started = true;
+        for own in other.partitions.iter_mut().filter(|own| own.replicas.contains(&node.name)) {
+            own.lagging.push(node.name.clone());
+        }
+    }
+    other
+}
+
+fn arbiters(cluster: &Cluster) -> NodeSet {
+    NodeId::all(cluster.nodes.len()).filter(|id| cluster.nodes[id.index()].arbiter).collect()
+}
+
+/// The machines that have only controllers, or only brokers.
+fn separate_machines(cluster: &Cluster, of_controllers: bool) -> Vec<NodeSet> {
+    let fits = |node: &usize| cluster.nodes[*node].arbiter == of_controllers;
+    let machine =
+        |node| Some(cluster.on_machine_of(node)).filter(|all| all[0] == node && all.iter().all(fits));
+    (0..cluster.nodes.len())
+        .filter(fits)
+        .filter_map(machine)
+        .map(|all| all.into_iter().map(NodeId::at).collect())
+        .collect()
+}
+
+/// The nodes that are down or isolated, and the number of machines among them that have only brokers.
+fn failed(cluster: &Cluster, steps: &[Step]) -> (NodeSet, usize) {
+    let damage = Damage::of(steps);
+    let is_down = |node: &usize| {
+        !cluster.nodes[*node].started
+            || damage.has(*node, cluster.nodes[*node].place())
+            || damage.isolated.contains(node)
+    };
+    let down: NodeSet = (0..cluster.nodes.len())
+        .filter(is_down)
+        .flat_map(|node| cluster.lost_with(node))
+        .map(NodeId::at)
+        .collect();
+    (down, separate_machines(cluster, false).iter().filter(|machine| machine.minus(down).is_empty()).count())
+}
+
+/// Whether three controllers that are spread over the brokers' machines could lose their quorum.
+fn may_lose_unknown_quorum(cluster: &Cluster, steps: &[Step]) -> bool {
+    failed(cluster, steps).1 > usize::from(separate_machines(cluster, false).len() > 2)
+}
+
+/// Whether the quorum is lost if each failed broker's machine is also the machine of a dedicated controller.
+fn may_lose_listed_quorum(cluster: &Cluster, steps: &[Step]) -> bool {
+    let ((down, brokers), mut machines) = (failed(cluster, steps), separate_machines(cluster, true));
+    machines.sort_by_cached_key(|machine| u64::MAX - machine.minus(down).len() as u64);
+    let (voters, lost) = (arbiters(cluster), machines.into_iter().take(brokers).fold(down, NodeSet::or));
+    lost != down && voters.minus(lost).len() <= voters.len() / 2
+}

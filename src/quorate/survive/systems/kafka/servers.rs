@@ -1,0 +1,154 @@
+//! Determines the machines and racks of the brokers and controllers.
+//!
+//! Node IDs are unique across both roles, so a controller with a broker's ID runs in that broker's process.
+
+use super::facts;
+use crate::survive::input::source::lines;
+use crate::survive::input::{Report, names};
+use crate::survive::model::{Cluster, Member, SITES_MAX, System};
+use crate::survive::systems::kraft::import::{PUBLIC_ID_MAX, Voter};
+use crate::survive::systems::kraft::properties::Property;
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+
+/// What is known about one Kafka process.
+#[derive(Default)]
+pub(super) struct Server {
+    pub id: Option<u64>,
+    pub is_controller: bool,
+    hosts: Vec<String>,
+    rack: Option<String>,
+}
+
+impl Server {
+    /// Only a server's first address identifies it, because further listeners may be behind a shared load balancer.
+    fn shares_machine(&self, other: &Self) -> bool {
+        let extends = |long: &str, short: &str| {
+            long.strip_prefix(short).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        };
+        let is_on = |a: &Self, b: &Self| {
+            a.hosts
+                .first()
+                .is_some_and(|first| b.hosts.iter().any(|host| extends(host, first) || extends(first, host)))
+        };
+        self.id == other.id || is_on(self, other) || is_on(other, self)
+    }
+}
+
+/// The host of a listener, unless every machine has that address.
+fn host(listener: &str) -> Option<String> {
+    let host = listener.rsplit('/').next()?.rsplit_once(':')?.0.trim();
+    let is_generic = matches!(host, "" | "0.0.0.0" | "[::]" | "localhost" | "127.0.0.1" | "[::1]")
+        || host.contains(['$', '{']);
+    (!is_generic).then(|| host.to_ascii_lowercase())
+}
+
+/// Reads each `server.properties`. In concatenated files, a repeated property starts the next file.
+pub(super) fn configured(properties: &[Property<'_>], report: &Report) -> Vec<Server> {
+    let (mut all, mut own, mut seen, mut file) = (Vec::new(), Server::default(), BTreeSet::new(), 0);
+    for Property { line, name, value } in properties {
+        if file != report.file_of(*line) || seen.contains(name) {
+            all.push(std::mem::take(&mut own));
+            (seen, file) = (BTreeSet::new(), report.file_of(*line));
+        }
+        match name.as_str() {
+            "node.id" | "broker.id" => own.id = value.parse().ok().or(own.id),
+            "process.roles" => own.is_controller = value.contains("controller"),
+            "listeners" | "advertised.listeners" => own.hosts.extend(value.split(',').filter_map(host)),
+            "broker.rack" => own.rack = Some(value.clone()).filter(|rack| !rack.is_empty()),
+            _ => continue,
+        }
+        seen.insert(name.clone());
+    }
+    all.push(own);
+    all
+}
+
+/// Reads the lines such as `host:9092 (id: 1 rack: a) -> (` that `kafka-broker-api-versions` prints.
+pub(super) fn registered(text: &str, report: &mut Report) -> Vec<Server> {
+    let mut all = Vec::new();
+    for line in lines(text) {
+        if let [address, "(id:", id, "rack:", rack, ..] = line.text.split_whitespace().collect::<Vec<_>>()[..]
+        {
+            let rack = Some(rack.trim_end_matches(')').to_owned()).filter(|rack| rack != "null");
+            all.push(Server {
+                id: id.parse().ok(),
+                is_controller: false,
+                hosts: host(address).into_iter().collect(),
+                rack,
+            });
+            report.account(line);
+        } else if line.text.contains("[usable:") || line.text.contains("): UNSUPPORTED") {
+            report.account(line);
+        }
+    }
+    all
+}
+
+/// Builds a cluster of the brokers, in the given order, followed by the controllers.
+pub(super) fn cluster(brokers: &[u64], voters: &[Voter], known: &[Server], report: &mut Report) -> Cluster {
+    let ids: Vec<u64> = brokers.iter().copied().chain(voters.iter().map(|(id, _)| *id)).collect();
+    let (mut cluster, mut servers) = (Cluster::new(System::Kafka, Vec::new()), Vec::<Server>::new());
+    let are_small = ids.iter().all(|id| *id <= PUBLIC_ID_MAX);
+    for (index, id) in ids.iter().copied().enumerate() {
+        let sources = || known.iter().filter(|own| own.id == Some(id));
+        let listed = voters
+            .iter()
+            .filter(|(own, host)| *own == id && !host.is_empty())
+            .map(|(_, host)| host.to_ascii_lowercase());
+        let server = Server {
+            id: Some(id),
+            is_controller: index >= brokers.len(),
+            hosts: listed.chain(sources().flat_map(|own| own.hosts.clone())).collect(),
+            rack: sources().find_map(|own| own.rack.clone()),
+        };
+        let (role, position) =
+            if server.is_controller { ("controller", index - brokers.len()) } else { ("broker", index) };
+        let name = format!("{role}-{}", if are_small { id } else { position as u64 + 1 });
+        let neighbour = servers.iter().position(|other| other.shares_machine(&server));
+        let host = neighbour.map(|node| cluster.nodes[node].machine().to_owned()).unwrap_or_default();
+        cluster.nodes.push(Member { arbiter: server.is_controller, host, ..Member::new(name) });
+        servers.push(server);
+    }
+    // A name and an IP address may refer to the same machine.
+    let all_have = |is_ip: bool| {
+        servers.iter().all(|own| {
+            own.hosts.iter().any(|host| (host.starts_with('[') || host.parse::<IpAddr>().is_ok()) == is_ip)
+        })
+    };
+    let are_known = all_have(true) || all_have(false);
+    let has_separate = (brokers.len()..ids.len()).any(|node| !cluster.is_guest(node));
+    let has_racks = assign_racks(&mut cluster, &servers);
+    for (fact, applies) in [
+        (&facts::CONTROLLERS, voters.is_empty()),
+        (&facts::CONTROLLER_HOSTS, has_separate && !are_known),
+        (&facts::CONTROLLER_SITES, has_separate || voters.is_empty()),
+        (
+            &facts::BROKER_HOSTS,
+            brokers.len() > 1 && servers[..brokers.len()].iter().any(|own| own.hosts.is_empty()),
+        ),
+        (&facts::RACKS, !has_racks && known.iter().any(|own| own.rack.is_some())),
+    ] {
+        if applies {
+            report.assume(fact, "");
+        }
+    }
+    cluster
+}
+
+/// Turns racks into sites if every broker has one. Returns whether it did.
+fn assign_racks(cluster: &mut Cluster, servers: &[Server]) -> bool {
+    let racks: BTreeSet<String> = servers.iter().filter_map(|own| own.rack.clone()).collect();
+    if racks.len() > SITES_MAX || servers.iter().any(|own| !own.is_controller && own.rack.is_none()) {
+        return false;
+    }
+    let mut taken = cluster.nodes.iter().map(|node| node.name.clone()).collect();
+    for (site, rack) in racks.iter().enumerate() {
+        let name = names::public(rack).or_else(|| Some(format!("rack-{}", rack.parse::<u8>().ok()?)));
+        cluster.sites.push(names::unique(name.as_deref().unwrap_or("rack"), &mut taken));
+        for node in (0..servers.len()).filter(|node| servers[*node].rack.as_ref() == Some(rack)) {
+            cluster.move_machine(node, Some(site));
+        }
+    }
+    true
+}

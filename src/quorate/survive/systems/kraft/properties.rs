@@ -1,0 +1,50 @@
+//! Reads Kafka's properties files, and the equivalent environment variables.
+
+use crate::survive::input::Report;
+use crate::survive::input::source::{Line, lines};
+
+/// The properties whose names have no dot.
+const SINGLE_WORDS: [&str; 4] = ["listeners", "acks", "retries", "port"];
+
+pub(in crate::survive) struct Property<'a> {
+    pub line: Line<'a>,
+    /// The name as it appears in a properties file.
+    pub name: String,
+    pub value: String,
+}
+
+/// Reads all properties, and accounts for their lines.
+pub(in crate::survive) fn read<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
+    let (mut all, mut rest) = (Vec::new(), lines(text));
+    while let Some(line) = rest.next() {
+        let Some(mut own) = property(line) else { continue };
+        report.account(line);
+        while own.value.ends_with('\\')
+            && let Some(next) = rest.next()
+        {
+            own.value.pop();
+            own.value.push_str(next.text);
+            report.account(next);
+        }
+        all.push(own);
+    }
+    all
+}
+
+fn property(line: Line<'_>) -> Option<Property<'_>> {
+    let (key, value) =
+        line.text.trim_start_matches("export ").trim_start_matches("- ").split_once(['=', ':'])?;
+    let variable = key.trim().strip_prefix("KAFKA_").map(|rest| rest.trim_start_matches("CFG_"));
+    let name =
+        variable.map_or_else(|| key.trim().to_owned(), |name| name.to_ascii_lowercase().replace('_', "."));
+    let is_word = |word: &str| {
+        word.starts_with(|c: char| c.is_ascii_lowercase())
+            && word.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'))
+    };
+    let is_known = variable.is_some() || name.contains('.') || SINGLE_WORDS.contains(&name.as_str());
+    // Other programs' output has lines such as `host.example:2379, …`.
+    let is_assignment =
+        line.text[..line.text.len() - value.len()].ends_with('=') || value.starts_with([' ', '\t']);
+    let value = value.trim().trim_matches(['"', '\'']).to_owned();
+    (is_known && is_assignment && name.split('.').all(is_word)).then_some(Property { line, name, value })
+}
