@@ -4,6 +4,7 @@ use super::FORESEEN_MAX;
 use super::figures::lost_writes;
 use crate::scenario::{Words, words};
 use crate::sim::Progress;
+use crate::survive::model::analysis::Analysis;
 use crate::survive::model::durability::Durability;
 use crate::survive::model::{Answer, Cluster};
 use crate::survive::table::{Row, Survey, first_loss};
@@ -13,22 +14,25 @@ use crate::survive::table::{Row, Survey, first_loss};
 #[doc(hidden)]
 #[must_use]
 pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2]) -> Option<Vec<Words>> {
-    let is_retuned = (old.system, &old.nodes) == (new.system, &new.nodes) && old.options != new.options;
+    let is_retuned = (old.system, &old.nodes) == (new.system, &new.nodes)
+        && (old.options != new.options || old.partitions != new.partitions);
     let row = first_loss(&before.rows).or(first_loss(&after.rows)).filter(|_| is_retuned)?;
     // The model has time-outs of its own, so equal counts do not mean that a setting does nothing; and counts on two
     // scales of time cannot be compared.
     let is_same_scale =
         old.system.descriptor().model.time_scale.is_none_or(|id| old.options.get(id) == new.options.get(id));
-    let heading =
-        match count(old, row).zip(count(new, row)).filter(|(before, now)| is_same_scale && before != now) {
-            Some((before, now)) => words!(
-                "If you lose {lost}, the model's lost writes go from {before} to {now}.",
-                lost = row.lost,
-                before,
-                now
-            ),
-            None => words!("If you lose {lost}:", lost = row.lost),
-        };
+    let heading = match count(old, row)
+        .zip(count(new, row))
+        .filter(|(before, now)| is_same_scale && before != now)
+    {
+        Some((before, now)) => words!(
+            "If you lose {lost}, the number of writes lost in the simulation changes from {before} to {now}.",
+            lost = row.lost,
+            before,
+            now
+        ),
+        None => words!("If you lose {lost}:", lost = row.lost),
+    };
     let (was, is) =
         (words!("Before: {how}", how = how(old, row)?), words!("Now: {how}", how = how(new, row)?));
     let other = first_loss(&after.rows).filter(|other| other.steps != row.steps).map(|_| after.data.clone());
@@ -45,8 +49,11 @@ fn count(cluster: &Cluster, row: &Row) -> Option<usize> {
 
 /// For how long the case of a row loses writes, or else whether it does.
 fn how(cluster: &Cluster, row: &Row) -> Option<Words> {
-    let rule = cluster.checked_rule().ok()?;
-    let data = Durability::after(cluster, rule.as_ref(), &row.steps);
-    let window = rule.window(&row.steps).filter(|_| data.loses == Answer::Yes);
-    Some(window.unwrap_or_else(|| words!("The cluster {verdict}.", verdict = data.verdict)))
+    let analysis = Analysis::of(cluster).ok()?;
+    let Durability { loses, verdict, .. } = analysis.durability(&row.steps);
+    let window = analysis.rule.window(&row.steps).filter(|_| loses == Answer::Yes);
+    Some(window.unwrap_or_else(|| match loses == Answer::Depends {
+        true => words!("The result is “{verdict}”.", verdict),
+        false => words!("The cluster {verdict}.", verdict),
+    }))
 }

@@ -36,14 +36,16 @@ pub fn figures(run: &dyn Cluster) -> Option<Words> {
 fn pauses(run: &dyn Cluster) -> Words {
     let (summary, ms) = (RunSummary::of(run), |span: Span| span.as_ms().round());
     let Some((_, takes)) = writes(run).pop().filter(|_| keeps_writing(run)) else {
-        return words!("In the model, writes stop.");
+        return words!("In the simulation, writes stop.");
     };
     match summary.longest_outages(1).first() {
         Some(outage) => words!(
-            "In the model, writes pause for {pause} ms, and then one takes {takes} ms.",
+            "In the simulation, writes pause for {pause} ms. After that, a write takes {takes} ms.",
             pause = ms(outage.length()),
             takes = ms(takes)
         ),
-        None => words!("In the model, writes go on, and one takes {takes} ms.", takes = ms(takes)),
+        None => {
+            words!("In the simulation, writes continue, and a write takes {takes} ms.", takes = ms(takes))
+        }
     }
 }

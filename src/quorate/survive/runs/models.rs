@@ -32,7 +32,7 @@ pub(super) fn of(
         true => protocol.into(),
         false => words!("{protocol} with {system}'s votes", protocol, system),
     };
-    let text = words!("The run is a model of {system}, with the playground's time-outs.", system);
+    let text = words!("The simulation uses a model of {system} with Quorate's own timeouts.", system);
     run.text = with_differences(text, cluster, cast, &run, &[]);
     Ok(run)
 }
@@ -46,13 +46,27 @@ pub(super) fn with_differences(
     steps: &[Step],
 ) -> Words {
     let caveat = (cluster.system.descriptor().model.caveat)(cluster, run, steps);
-    let text = phrases::then(text, caveat.unwrap_or_default());
-    let weights = run.weights.iter().map(|weight| Stake::new((*weight).into()));
-    if !cluster.system.has_token_ring() && !weights.eq(cast.ordered(stakes(cluster))) {
-        words!("{text} The run has other weights, with the same quorums.", text)
+    let merged = cast.controller.as_ref().map(|_| {
+        let members = cluster.nodes.iter().filter(|node| node.arbiter).map(|node| phrases::name(&node.name));
+        words!(
+            "One simulated node represents {members}, and it is down if they lose their quorum.",
+            members = phrases::all_of(members.collect())
+        )
+    });
+    let gaps = gaps(cast).map(|gaps| words!("The simulation does not fully model {gaps}.", gaps));
+    let text = [caveat, merged, gaps].into_iter().flatten().fold(text, phrases::then);
+    let weights = run.weights.iter().take(cast.nodes.len()).map(|weight| Stake::new((*weight).into()));
+    if !cluster.system.has_token_ring() && !weights.eq(cast.ordered(&stakes(cluster))) {
+        words!("{text} The simulation uses different weights that produce the same quorums.", text)
     } else {
         text
     }
+}
+
+/// The names of the cluster's settings that its protocol lacks or only approximates.
+fn gaps(Cast { gaps, .. }: &Cast) -> Option<Words> {
+    (!gaps.is_empty())
+        .then(|| phrases::all_of(gaps.iter().map(|gap| phrases::name(&format!("`{gap}`"))).collect()))
 }
 
 /// A seed with which nodes that reach each other do not elect themselves at the same moment. They can in the model if
@@ -71,34 +85,42 @@ pub(super) fn seed_without_rivals(run: &Scenario) -> u64 {
     (run.seed..run.seed + SEEDS).min_by_key(troubles).unwrap_or(run.seed)
 }
 
-/// Why a run ends otherwise than its row says; `None` if it does not. Over a cut link, more than the quorum rule decides,
-/// so the run is played.
-pub(super) fn contradiction(cluster: &Cluster, run: &Scenario, steps: &[Step]) -> Option<Words> {
-    let (writes, system) = (cluster.after(steps).writes, cluster.system.name());
-    if !has_cut(steps) || writes == Answer::Depends {
+/// Explains why a run ends differently from its row, if it does. That can happen after a link failure, or if the
+/// protocol lacks a setting, so these runs are played to the end.
+pub(super) fn contradiction(cluster: &Cluster, cast: &Cast, run: &Scenario, steps: &[Step]) -> Option<Words> {
+    let (writes, system) = (cluster.assumed_outcome(steps).writes, cluster.system.name());
+    let gaps = gaps(cast).filter(|_| !steps.is_empty() || writes == Answer::No);
+    if gaps.is_none() && (!has_cut(steps) || writes == Answer::Depends) {
         return None;
     }
     let mut played = run.run();
     while played.advance(u32::MAX) == Progress::Running {}
     let relays = cluster.system.descriptor().model.relays;
-    let rule = cluster.checked_rule().ok().filter(|_| steps.len() == 1);
-    let can_lose =
-        rule.is_some_and(|rule| Durability::after(cluster, rule.as_ref(), steps).loses == Answer::Yes);
-    match (writes == Answer::Yes, keeps_writing(&*played)) {
-        (true, true) | (false, false) if can_lose && lost_writes(&*played) == 0 => Some(words!(
-            "No run shows this row: its loss depends on timing, and the model's run loses no write."
+    let loses = Durability::after(cluster, cluster.checked_rule().ok()?.as_ref(), steps).loses;
+    let (has_lost, is_writing) = (lost_writes(&*played) > 0, keeps_writing(&*played));
+    let misses_loss = steps.len() == 1 && loses == Answer::Yes && !has_lost;
+    if let Some(gaps) = gaps {
+        let opposite = if is_writing { Answer::No } else { Answer::Yes };
+        let differs = writes == opposite || misses_loss || has_lost && loses != Answer::Yes;
+        return differs.then(|| {
+            words!("No simulation shows this row, because the simulator does not fully model {gaps}.", gaps)
+        });
+    }
+    match (writes == Answer::Yes, is_writing) {
+        (true, true) | (false, false) if misses_loss => Some(words!(
+            "No simulation shows this row, because the data loss depends on timing and does not occur in the simulated run."
         )),
         (true, true) | (false, false) => None,
         (true, false) if relays => Some(words!(
-            "No run shows this row: {system} relays what a cut link does not carry, and the model cannot.",
+            "No simulation shows this row, because {system} relays messages around a failed link and the model does not.",
             system
         )),
         (true, false) => Some(words!(
-            "No run shows this row: with this link cut, the model finds no quorum, unlike {system}.",
+            "No simulation shows this row, because the model stops accepting writes after this link failure, unlike {system}.",
             system
         )),
         (false, true) => Some(words!(
-            "No run shows this row: with this link cut, the model still finds a quorum, unlike {system}.",
+            "No simulation shows this row, because the model still accepts writes after this link failure, unlike {system}.",
             system
         )),
     }

@@ -2,15 +2,20 @@
 
 crate::model::translations!(crate::survive::simulation);
 
+mod cast;
+
+pub(super) use cast::{Cast, MergedController};
+
 use crate::catalogue;
-use crate::model::{Manner, NodeId, NodeSet, Rule, Span};
+use crate::model::{Manner, Rule, Span};
 use crate::quorum::{Stake, small_weights};
 use crate::scenario::{Refusal, Scenario, Words, words};
-use crate::survive::model::{Cluster, Loss, Member, Step};
+use crate::survive::model::finding::Verdict;
+use crate::survive::model::{Cluster, Loss, Member, Outcome, Step};
 
 /// The time between two steps, in which the cluster settles.
 pub(super) const SETTLE: Span = Span::ms(1_000);
-/// The longest latency for which the protocols' usual time-outs do.
+/// The longest latency for which the protocols' default timeouts are sufficient.
 pub(super) const NEAR: Span = Span::ms(20);
 /// The time before a loss for which replication lags, in the run of a row that loses a write.
 pub(super) const LAG: Span = Span::ms(200);
@@ -21,8 +26,8 @@ type Build = fn(&Cluster, &Cast, &[Step], &[usize]) -> Result<Scenario, Words>;
 /// How a system is simulated.
 pub(super) struct Model {
     pub build: Build,
-    /// The ID of each node in a run with this initial leader.
-    pub ids: fn(&Cluster, Option<usize>) -> Vec<NodeId>,
+    /// Chooses the nodes that take part in the run of these steps, with this initial leader.
+    pub cast: fn(&Cluster, &[Step], Option<usize>) -> Cast,
     /// How the run of these steps differs from the real system.
     pub caveat: fn(&Cluster, &Scenario, &[Step]) -> Option<Words>,
     /// Whether the real system relays messages around a failed link, which no model does.
@@ -37,7 +42,7 @@ impl Model {
     pub const fn new(build: Build) -> Self {
         Self {
             build,
-            ids: |cluster, _| NodeId::all(cluster.nodes.len()).collect(),
+            cast: |cluster, _, _| Cast::of((0..cluster.nodes.len()).collect()),
             caveat: |_, _, _| None,
             relays: false,
             shutdown: Manner::Clean,
@@ -46,28 +51,12 @@ impl Model {
     }
 }
 
-/// The cluster's nodes and sites as a run has them.
-pub(super) struct Cast {
-    /// The names that a scenario can have: of the nodes, and then of the boxes.
-    pub names: Vec<String>,
-    /// The id of each node.
-    pub ids: Vec<NodeId>,
-}
-
-impl Cast {
-    /// A value for each node of the cluster, in the order of the ids.
-    pub fn ordered<T: Clone>(&self, values: Vec<T>) -> Vec<T> {
-        let mut ordered = values.clone();
-        self.ids.iter().zip(values).for_each(|(id, value)| ordered[id.index()] = value);
-        ordered
-    }
-
-    pub fn arbiters(&self, cluster: &Cluster) -> NodeSet {
-        cluster.nodes.iter().zip(&self.ids).filter(|(node, _)| node.arbiter).map(|(_, id)| *id).collect()
-    }
-}
-
 impl Cluster {
+    /// The outcome of some steps if all assumptions hold, which is what a run shows.
+    pub(super) fn assumed_outcome(&self, steps: &[Step]) -> Outcome {
+        self.checked_rule().map_or(Verdict::Stops, |rule| rule.judge(steps).verdict).outcome(self.system)
+    }
+
     /// The nodes that a loss takes down.
     pub(super) fn hit(&self, loss: Loss) -> Vec<usize> {
         match loss {
@@ -82,7 +71,7 @@ impl Cluster {
         steps.iter().flat_map(|step| &step.losses).flat_map(|loss| self.hit(*loss)).collect()
     }
 
-    /// The factor by which a run's time-outs are longer than usual, as operators set them between distant sites.
+    /// The factor by which a run's timeouts are longer than usual, as operators set them between distant sites.
     pub(super) fn pace(&self) -> u64 {
         self.latencies.iter().map(|latency| latency.delay.0.div_ceil(NEAR.0)).fold(1, u64::max)
     }
@@ -115,7 +104,9 @@ pub(super) fn more_than((parts, whole): (u128, u128), stakes: &[Stake]) -> Resul
 }
 
 pub(super) fn no_weights() -> Words {
-    words!("These rows open no runs: no weights of up to 255 were found that have the same quorums.")
+    words!(
+        "This cluster cannot be simulated, because Quorate found no weights up to 255 that produce the same quorums."
+    )
 }
 
 /// A protocol in which every phase needs what a rule does.

@@ -2,6 +2,7 @@
 
 use super::plain::{subsets, writes};
 use crate::quorum::Stake;
+use crate::survive::model::partitions::Partition;
 use crate::survive::model::{Answer, Attribute, Cluster, Loss, Member, OptionKind, Step, System};
 use crate::survive::systems::cassandra::rule::LEVELS;
 use crate::survive::table::Row;
@@ -55,7 +56,9 @@ impl Dice {
         }
         for option in system.options().iter().filter(|_| system.fails_over()) {
             let value = match option.kind {
+                OptionKind::Flag if option.id == "pause" => json!(self.one_in(6)),
                 OptionKind::Flag => json!(true),
+                OptionKind::Text => json!(if self.one_in(4) { "*" } else { "" }),
                 OptionKind::Choice(choices) => json!(choices[self.below(choices.len())]),
                 _ if option.id.ends_with("timeout") => json!(u32::MAX),
                 OptionKind::Number | OptionKind::PerSite => json!(1 + self.below(2)),
@@ -65,6 +68,42 @@ impl Dice {
             }
         }
         if cluster.check().is_ok() { cluster } else { self.cluster(system) }
+    }
+
+    /// Adds arbiters, shared hosts, replica settings and partitions to a failover cluster.
+    fn elaborate(&mut self, plain: &Cluster) -> Cluster {
+        let (mut cluster, system) = (plain.clone(), plain.system);
+        let servers: Vec<&Member> = plain.nodes.iter().filter(|node| !node.arbiter).collect();
+        for index in (0..self.below(3)).filter(|_| system.has_controller()) {
+            cluster.nodes.push(Member { arbiter: true, ..Member::new(format!("c{index}")) });
+        }
+        let has_settings = self.one_in(2);
+        for node in &mut cluster.nodes {
+            if node.arbiter && !self.one_in(4) {
+                let server = servers[self.below(servers.len())];
+                (node.host, node.site) = (server.name.clone(), server.site);
+            } else if !node.arbiter && has_settings && node.name != servers[0].name {
+                node.nosync = system.has(Attribute::NoSync) && self.one_in(4);
+                node.sync = system.has(Attribute::Sync) && !node.nosync && self.one_in(3);
+                node.lag = u64::from(system.has(Attribute::Lag) && self.one_in(5)) << 30;
+            }
+        }
+        for number in (0..self.below(4) as u32).filter(|_| system.profile().has_partitions) {
+            let mut replicas: Vec<String> = servers.iter().map(|node| node.name.clone()).collect();
+            replicas.rotate_left(self.below(servers.len()));
+            replicas.truncate(2 + self.below(2));
+            let lagging = replicas[1..].iter().filter(|_| has_settings && self.one_in(4)).cloned().collect();
+            let (leader, options) = (replicas.first().cloned(), serde_json::Map::new());
+            cluster.partitions.push(Partition {
+                topic: "t".into(),
+                number,
+                replicas,
+                leader,
+                lagging,
+                options,
+            });
+        }
+        if cluster.check().is_ok() { cluster } else { self.elaborate(plain) }
     }
 
     fn step(&mut self, cluster: &Cluster) -> Step {
@@ -83,7 +122,15 @@ impl Dice {
 
 pub(in crate::survive) fn clusters(of_each: usize) -> Vec<Cluster> {
     let mut dice = Dice(1);
-    System::ALL.iter().flat_map(|system| vec![*system; of_each]).map(|system| dice.cluster(system)).collect()
+    let mut all: Vec<Cluster> = System::ALL
+        .iter()
+        .flat_map(|system| vec![*system; of_each])
+        .map(|system| dice.cluster(system))
+        .collect();
+    for cluster in all.iter_mut().filter(|cluster| cluster.system.fails_over()).step_by(2) {
+        *cluster = dice.elaborate(cluster);
+    }
+    all
 }
 
 #[test]
@@ -117,8 +164,7 @@ fn the_table_has_every_case_once_and_in_a_row_with_its_answer() {
                 let loses = rule.sole_holders(&[Step::lose(losses.concat())]).is_some();
                 assert_eq!(row.loses_writes == Answer::Yes, loses, "{} {row:?}", cluster.to_value());
                 let own = Row::new(
-                    &cluster,
-                    &*rule,
+                    &crate::survive::model::analysis::Analysis::of(&cluster).expect("an analysis"),
                     row.group,
                     row.lost.clone(),
                     vec![Step::lose(losses.concat())],

@@ -44,7 +44,7 @@ fn autopilot_removes_dead_servers_while_there_is_a_leader() {
 #[test]
 fn two_node_stays_on_in_a_larger_cluster() {
     let grown = document("corosync", "a1 a2 b1 b2 b3", json!({"two_node": 1}));
-    assert_eq!(after(&grown, &["A..B"])["verdict"], "both sides go on");
+    assert_eq!(after(&grown, &["A..B"])["verdict"], "stays active on both sides");
     assert_eq!(after(&grown, &["A"])["need"], 3);
     assert_eq!(after(&grown, &["B"])["need"], 1);
     assert!(after(&grown, &["A"])["notes"].to_string().contains("remove it"));
@@ -110,5 +110,23 @@ fn those_who_are_named_for_a_fork_can_cause_one() {
         (0..4).for_each(|node| chain["nodes"][node]["votes"] = [heaviest, 25, 25, 25][node].into());
         let notes = after(&chain, &["a4"])["notes"].to_string();
         assert!(notes.contains(&format!("can cause it: {who}")), "{notes}");
+    }
+}
+
+#[test]
+fn all_recovery_advice_ends_with_the_same_source_in_both_languages() {
+    for system in System::ALL {
+        let advice = (system.profile().recovery)();
+        let (_, page) = advice.en.rsplit_once("See https://").expect(system.name());
+        assert!(page.contains('/') && !page.contains(' '), "{}", advice.en);
+        assert!(advice.get(crate::model::Lang::Zh).contains(page.trim_end_matches('.')), "{page}");
+    }
+}
+
+#[test]
+fn recovery_advice_restores_the_quorum_before_a_command_that_needs_it() {
+    for (system, step) in [("zookeeper", "start a new ensemble"), ("scylladb", "requires a Raft quorum")] {
+        let said = after(&document(system, "a1 a2 a3", json!({})), &["a1,a2"]).to_string();
+        assert!(said.contains(step), "{said}");
     }
 }

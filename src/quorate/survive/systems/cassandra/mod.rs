@@ -32,6 +32,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     formats: &[],
     changes: &[],
+    deployment: super::Deployment { keywords: &["cassandra", "k8ssandra"], commands: &[] },
     model: Model::new(run::of),
 };
 
@@ -41,7 +42,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, new nodes replace them, or `nodetool removenode` gives \
-                 their ranges to the rest: the writes that only they had are lost."
+        "If the failed nodes will never return, replace them using `replace_address_first_boot` and run a repair, or remove them with `nodetool removenode`. Writes that existed only on those nodes are lost. See https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html"
     )
 }

@@ -91,7 +91,7 @@ pub(in crate::survive) fn factors(cluster: &Cluster) -> Result<[u128; PLACES], R
     if let Some(place) = given.as_ref().filter(|place| place.is(Value::is_object)) {
         let sites: Vec<&str> = cluster.sites.iter().map(String::as_str).collect();
         if cluster.at(None).next().is_some() {
-            return Err(place.refuse(words!("a number, as some nodes have no site")));
+            return Err(place.refuse(words!("a number, because some nodes have no site")));
         }
         let fields = place.fields(&sites)?;
         for (factor, site) in factors.iter_mut().zip(sites) {
@@ -102,7 +102,7 @@ pub(in crate::survive) fn factors(cluster: &Cluster) -> Result<[u128; PLACES], R
         cluster.nodes.iter().for_each(|node| factors[node.place()] = factor);
     }
     if factors.iter().all(|factor| *factor == 0) {
-        return Err(refusal("options.replication", 0, words!("at least 1 in some data centre")));
+        return Err(refusal("options.replication", 0, words!("1 or more in at least one data centre")));
     }
     Ok(factors)
 }
@@ -202,7 +202,7 @@ impl Cassandra {
 
 fn replicas(who: Words, Tally { have, all, need }: Tally) -> Words {
     words!(
-        "{who} has {have} of {all} replicas of the worst token range and needs {need}",
+        "{who} has {have} of {all} replicas of the worst-affected token range and needs {need}",
         who,
         have,
         all,
@@ -212,7 +212,7 @@ fn replicas(who: Words, Tally { have, all, need }: Tally) -> Words {
 
 fn weakest(who: Words, Tally { have, all, need }: Tally) -> Words {
     words!(
-        "{who} has {have} of {all} replicas in the weakest data centre and needs {need}",
+        "{who} has {have} of {all} replicas in the worst-affected data centre and needs {need}",
         who,
         have,
         all,
@@ -281,7 +281,7 @@ impl Rule for Cassandra {
     }
 
     fn window(&self, _: &[Step]) -> Option<Words> {
-        Some(words!("It is gone for good unless such a disk returns."))
+        Some(words!("The write is permanently lost unless a disk that contains it is recovered."))
     }
 
     fn remedy(&self) -> Option<Remedy> {
@@ -331,27 +331,26 @@ impl Rule for Cassandra {
 
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
         let mut notes = vec![words!(
-            "The answers are for the worst token range that the racks allow; other ranges may go on."
+            "The results apply to the worst-affected token range that the rack layout allows. Other ranges may stay available."
         )];
         if self.system == System::ScyllaDb {
             notes.push(words!(
-                "Changes of schema and topology go through ScyllaDB's Raft, and need a majority of its \
-                 voters at any level. If that is gone for good, the manual recovery procedure must come before \
-                 any node is replaced or removed."
+                "Schema and topology changes need a majority of ScyllaDB's Raft voters, regardless of the consistency level. If that majority is permanently lost, you must use the manual recovery procedure to replace or remove nodes."
             ));
             if self.level == Level::EachQuorum {
-                notes.push(words!("ScyllaDB takes EACH_QUORUM only for writes; reads need another level."));
+                notes.push(words!(
+                    "ScyllaDB supports EACH_QUORUM only for writes. Reads must use another consistency level."
+                ));
             }
         }
         if cluster.sites.len() > 2 && !self.level.is_local() {
             notes.push(words!(
-                "Gossip through a third site keeps the replicas beyond a cut link marked as up, so a read that \
-                 asks them may time out although enough others are in reach."
+                "Replicas behind a failed link still appear to be up, because gossip passes through a third site. A read sent to them may time out even if enough other replicas are reachable."
             ));
         }
         if !cluster.options.contains_key("replication") {
             notes.push(words!(
-                "No `replication` is given: each data centre is taken to have {FACTOR_DEFAULT} replicas.",
+                "`replication` is not set, so each data centre is assumed to have {FACTOR_DEFAULT} replicas.",
                 FACTOR_DEFAULT
             ));
         }
@@ -360,14 +359,13 @@ impl Rule for Cassandra {
                 cluster.sites.get(place).map_or_else(|| words!("The cluster"), |site| phrases::name(site));
             if *factor > u128::from(*nodes) {
                 notes.push(words!(
-                    "{site} has nodes for only {nodes} of its {factor} replicas, and the level counts all \
-                     {factor}; a site is a data centre, and a zone within it is a `rack`.",
+                    "{site} has enough nodes for only {nodes} of its {factor} replicas, but the consistency level counts all {factor}. Each site is a data centre. Use `rack` for zones within a data centre.",
                     site,
                     nodes,
                     factor
                 ));
             } else if *factor == 0 && *nodes > 0 {
-                notes.push(words!("{site} holds no replicas.", site));
+                notes.push(words!("{site} has no replicas.", site));
             }
         }
         notes

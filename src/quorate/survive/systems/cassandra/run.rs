@@ -49,7 +49,9 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
         };
         let each = centres.iter().map(quorum).collect::<Option<_>>();
         let rule = Expr::all(each.ok_or_else(|| {
-            words!("These rows open no runs: a data centre has too few nodes for its quorum.")
+            words!(
+                "This cluster cannot be simulated, because a data centre has too few nodes for its quorum."
+            )
         })?);
         run.quorums =
             Some(Quorums::Rules(run.spec().phases.iter().map(|phase| (phase.id, rule.clone())).collect()));
@@ -70,7 +72,7 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
         system = cluster.system.name(),
         level
     );
-    run.text = words!("The run is a model of the worst token range.");
+    run.text = words!("The simulation shows the worst-affected token range.");
     Ok(run)
 }
 

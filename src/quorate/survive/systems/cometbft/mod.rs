@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::cometbft);
 
+mod facts;
 mod import;
 mod rule;
 
@@ -21,6 +22,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         attributes: &[Attribute::Votes],
         nodes_max: NODES_MAX,
         votes_max: Stake::MAX,
+        facts: facts::ALL,
         ..Profile::new("cometbft", "CometBFT", Design::Peers, new_rule, recovery)
     },
     formats: &[Format {
@@ -28,6 +30,10 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ..Format::new(1, Sign::Object { key: "\"validators\"", test: import::is_genesis }, import::read)
     }],
     changes: &[],
+    deployment: super::Deployment {
+        keywords: &["cometbft", "tendermint"],
+        commands: &["curl localhost:26657/validators"],
+    },
     model: Model {
         relays: true,
         ..Model::new(|cluster, _, _, _| ruled("tendermint", &more_than((2, 3), &stakes(cluster))?))
@@ -40,7 +46,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, the rest can agree on a hard fork, whose genesis has other \
-                 validators and the state that the application exports: blocks after that state are lost."
+        "If a third or more of the voting power is permanently lost, the chain cannot recover automatically. The remaining validators must agree on a fork and a new validator set outside the protocol. See https://github.com/cometbft/cometbft/blob/main/spec/consensus/consensus.md"
     )
 }

@@ -24,7 +24,7 @@ impl CometBft {
 }
 
 fn power(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!("{who} has {have} of {all} in voting power and needs {need}", who, have, all, need)
+    words!("{who} has {have} of {all} units of voting power and needs {need}", who, have, all, need)
 }
 
 /// The fewest validators that have this much power together.
@@ -84,22 +84,24 @@ impl Rule for CometBft {
         let (halt, fork) = (all - need + 1, 2 * need - all);
         vec![
             words!(
-                "A power of {halt} can halt the chain by not voting; the fewest who have it: {who}.",
+                "Validators with a combined voting power of {halt} can halt the chain by not voting. A smallest such set is {who}.",
                 halt,
                 who = fewest(cluster, halt)
             ),
             match forkers(&self.powers, need) {
                 Some(nodes) => words!(
-                    "A fork takes a power of at least {fork} that signs twice; one set that can cause it: \
-                     {who}.",
+                    "A fork requires double-signing by validators with a combined voting power of at least {fork}. For example, this set can cause it: {who}.",
                     fork,
                     who = phrases::all_of(
                         nodes.iter().map(|node| phrases::name(&cluster.nodes[*node].name)).collect()
                     )
                 ),
-                None => words!("A fork takes a power of at least {fork} that signs twice.", fork),
+                None => words!(
+                    "A fork requires double-signing by validators with a combined voting power of at least {fork}.",
+                    fork
+                ),
             },
-            words!("A halted chain still answers queries about the blocks that it has."),
+            words!("A halted chain still serves queries about committed blocks."),
         ]
     }
 }

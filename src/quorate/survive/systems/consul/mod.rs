@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::consul);
 
+mod facts;
 mod import;
 mod run;
 
@@ -24,6 +25,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             option("min_quorum", OptionKind::Number),
         ],
         counts: |node| node.started,
+        facts: facts::ALL,
         ..Profile::new("consul", "Consul", Design::Election, new_rule, recovery)
     },
     formats: &[Format::new(11, Sign::Line(import::is_list), import::read)],
@@ -38,6 +40,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "upgrade version tag",
         "peers json",
     ],
+    deployment: super::Deployment { keywords: &["consul"], commands: &["consul operator raft list-peers"] },
     model: Model::new(run::of),
 };
 
@@ -60,17 +63,15 @@ fn autopilot(cluster: &Cluster) -> Result<Option<u128>, Refusal> {
 fn notes(cluster: &Cluster) -> Vec<Words> {
     let mut notes = vec![
         words!(
-            "Reads are those of the default mode; any server that is up answers `stale` reads, \
-                 perhaps with old data."
+            "The results apply to reads in the default mode. Any running server still serves `stale` reads, which may return outdated data."
         ),
         words!(
-            "A server that is stopped counts as crashed; `consul leave` would remove it from the voters first."
+            "A stopped server is treated as crashed. In contrast, `consul leave` first removes the server from the voters."
         ),
     ];
     if matches!(autopilot(cluster), Ok(Some(_))) {
         notes.push(words!(
-            "While there is a leader, autopilot removes dead servers from the voters, down to \
-                 min_quorum. Losses count as one after another if it has done so between them."
+            "While the cluster has a leader, autopilot removes dead servers as long as at least min_quorum voters remain. The results for successive failures assume that this happens between failures."
         ));
     }
     notes
@@ -78,8 +79,6 @@ fn notes(cluster: &Cluster) -> Vec<Words> {
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, `raft/peers.json` makes the survivors a cluster: the \
-                 writes that they missed are lost, and their whole log is committed, even writes that had \
-                 ended in an error."
+        "If the failed servers will never return, stop the remaining servers, list them in an identical `raft/peers.json` on each, and restart them. This can lose committed writes and commit uncommitted ones. See https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage"
     )
 }

@@ -6,7 +6,9 @@ use crate::survive::simulation::{Cast, stakes, voting};
 
 pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
     if needs_order(cluster, steps) {
-        return Err(words!("No run shows this row: the model has no autopilot that removes dead servers."));
+        return Err(words!(
+            "No simulation shows this row, because the model has no autopilot to remove dead servers."
+        ));
     }
     voting("raft", &stakes(cluster))
 }
@@ -15,6 +17,6 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Re
 fn needs_order(cluster: &Cluster, steps: &[Step]) -> bool {
     (2..=steps.len()).map(|count| &steps[..count]).any(|steps| {
         let at_once = Step::lose(steps.iter().flat_map(|step| step.losses.clone()).collect());
-        cluster.after(steps) != cluster.after(&[at_once])
+        cluster.assumed_outcome(steps) != cluster.assumed_outcome(&[at_once])
     })
 }

@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::corosync);
 
+mod facts;
 mod import;
 mod quorumtool;
 mod rule;
@@ -36,6 +37,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             option("tie_breaker", ENDS),
         ],
         votes_max: Stake::new(u32::MAX as u128),
+        facts: facts::ALL,
         ..Profile::new("corosync", "corosync", Design::Peers, new_rule, recovery)
     },
     formats: &[
@@ -56,6 +58,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "cluster node add",
         "cluster node remove",
     ],
+    deployment: super::Deployment { keywords: &["corosync"], commands: &["corosync-quorumtool -s"] },
     model: Model {
         // corosync does not lower its expected votes for a node that leaves.
         shutdown: Manner::Plain,
@@ -71,7 +74,6 @@ const ENDS: OptionKind = OptionKind::Choice(&["lowest", "highest"]);
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, `corosync-quorumtool -e` lowers the expected votes: \
-                 should they still run, both sides may write."
+        "Once the failed nodes are powered off or fenced, you can lower the expected votes with `corosync-quorumtool -e`. If they are still running, both sides can become quorate. See https://github.com/corosync/corosync/blob/main/man/corosync-quorumtool.8"
     )
 }

@@ -147,20 +147,26 @@ impl Corosync {
 }
 
 fn tie(who: Words, Tally { have, all, .. }: Tally) -> Words {
-    words!("{who} has {have} of {all} votes and the node that breaks the tie", who, have, all)
+    words!("{who} has {have} of {all} votes and includes the tie-breaker node", who, have, all)
 }
 
 fn with_device(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!("{who} has {have} of {all} votes with the quorum device and needs {need}", who, have, all, need)
+    words!(
+        "{who} has {have} of {all} votes, including the quorum device, and needs {need}",
+        who,
+        have,
+        all,
+        need
+    )
 }
 
 fn small_side(who: Words, _: Tally) -> Words {
-    words!("{who} has enough votes, as with two_node a side of one or two nodes needs only 1", who)
+    words!("{who} is quorate, because with two_node a side of one or two nodes needs only 1 vote", who)
 }
 
 fn waiting(_: Words, Tally { have, all, .. }: Tally) -> Words {
     words!(
-        "With wait_for_all there is no quorum until all {all} votes have been there, and only {have} have",
+        "wait_for_all requires all {all} votes before the first quorum, but the cluster has seen only {have}",
         have,
         all
     )
@@ -210,8 +216,7 @@ impl Rule for Corosync {
 
     fn data_caveat(&self) -> Option<Words> {
         Some(words!(
-            "corosync holds no data: whether writes are kept depends on what runs on it, and on \
-                 fencing."
+            "corosync stores no data. Durability depends on the services that use it and on fencing."
         ))
     }
 
@@ -219,13 +224,12 @@ impl Rule for Corosync {
         let Tally { all, need, .. } = self.tally(0, self.settings.expected_votes, self.members.total);
         match self.settings.tie_breakers {
             Some(_) => words!(
-                "corosync needs {need} of {all} votes, or half of them with the node that breaks a tie.",
+                "corosync needs {need} of {all} votes, or half of the votes including the tie-breaker node.",
                 need,
                 all
             ),
             None if self.settings.two_node && self.members.total > 2 => words!(
-                "corosync needs {need} of {all} votes, but with two_node only 1 where at most two nodes \
-                 are present.",
+                "corosync needs {need} of {all} votes. However, with two_node, a side of one or two nodes needs only 1 vote.",
                 need,
                 all
             ),
@@ -237,18 +241,18 @@ impl Rule for Corosync {
         let Settings { two_node, wait_for_all, last_man_standing, window_ms, .. } = self.settings;
         let mut notes = self.settings.notes.clone();
         if two_node {
-            notes.push(words!("With two_node, both sides of a split are quorate: safety rests on fencing."));
+            notes.push(words!(
+                "With two_node, both sides of a partition are quorate, so safety depends on fencing."
+            ));
         }
         if wait_for_all {
             notes.push(words!(
-                "With wait_for_all, a cluster that starts is not quorate until all nodes have been up \
-                 together."
+                "With wait_for_all, a starting cluster is not quorate until all nodes have been up at the same time."
             ));
         }
         if last_man_standing {
             notes.push(words!(
-                "With last_man_standing, losses count as one after another if they are more than \
-                 {window_ms} ms apart.",
+                "With last_man_standing, the results for successive failures apply if the failures are more than {window_ms} ms apart.",
                 window_ms
             ));
         }

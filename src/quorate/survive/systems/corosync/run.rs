@@ -18,7 +18,9 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Re
     }
     let run = votequorum(cluster, &stakes(cluster))?;
     if !can_show(cluster, &run, steps) {
-        return Err(words!("No run shows this row: the model's votes are fixed, and corosync's are not."));
+        return Err(words!(
+            "No simulation shows this row, because corosync adjusts its quorum after a failure and the model does not."
+        ));
     }
     Ok(run)
 }
@@ -36,7 +38,7 @@ fn is_dynamic(cluster: &Cluster, settings: &Settings) -> bool {
 fn can_show(cluster: &Cluster, run: &Scenario, steps: &[Step]) -> bool {
     let crashes = |step: &Step| Step::of_nodes(&cluster.lost(std::slice::from_ref(step)));
     let (lost, writes) =
-        (cluster.lost(steps), cluster.after(&steps.iter().map(crashes).collect::<Vec<_>>()).writes);
+        (cluster.lost(steps), cluster.assumed_outcome(&steps.iter().map(crashes).collect::<Vec<_>>()).writes);
     let up: NodeSet =
         run.nodes().filter(|id| cluster.nodes[id.index()].started && !lost.contains(&id.index())).collect();
     let can_elect = run.rule().is_quorum(0, up) && up.iter().any(|node| run.can_lead(node));
@@ -51,7 +53,7 @@ fn votequorum(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, Words> {
         voting("raft", stakes)?
     } else if count > TRIED_MAX {
         return Err(words!(
-            "These rows open no runs: with corosync's options, a run has at most {TRIED_MAX} nodes.",
+            "This cluster cannot be simulated, because simulations with corosync's options are limited to {TRIED_MAX} nodes.",
             TRIED_MAX
         ));
     } else {

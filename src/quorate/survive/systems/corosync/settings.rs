@@ -60,7 +60,7 @@ fn preference(cluster: &Cluster, name: &str) -> Result<(Vec<usize>, bool), Refus
     };
     let node = |id: Option<u64>| ring.iter().copied().find(|node| Some(cluster.id_of(*node)) == id);
     let nodes = ids.into_iter().map(node).collect::<Option<Vec<_>>>().filter(|nodes| !nodes.is_empty());
-    let expected = || words!("`lowest`, `highest` or the id of a node");
+    let expected = || words!("`lowest`, `highest` or a node ID");
     nodes.map(|nodes| (nodes, true)).ok_or_else(|| place.refuse(expected()))
 }
 
@@ -69,7 +69,7 @@ impl Settings {
         let ring = by_id(cluster);
         if let Some(pair) = ring.windows(2).find(|pair| cluster.id_of(pair[0]) == cluster.id_of(pair[1])) {
             let node = if cluster.nodes[pair[1]].id.is_some() { pair[1] } else { pair[0] };
-            let expected = words!("an id that no other node has");
+            let expected = words!("a unique node ID");
             return Err(refusal(&format!("nodes[{node}].id"), cluster.id_of(node), expected));
         }
         let flag = |name| option(cluster, name).map(|place| switch(&place)).transpose();
@@ -109,14 +109,13 @@ impl Settings {
         let Some(node) = devices.next() else {
             if algorithm.is_some() || cluster.options.contains_key("tie_breaker") {
                 self.notes.push(words!(
-                    "algorithm and tie_breaker have no effect without a quorum device, which is a node \
-                     with `arbiter`."
+                    "algorithm and tie_breaker have no effect without a quorum device. To add one, set `arbiter` on a node."
                 ));
             }
             return Ok(());
         };
         if let Some(second) = devices.next() {
-            let expected = words!("left out, as corosync has one quorum device at most");
+            let expected = words!("omitted, because corosync supports only one quorum device");
             return Err(refusal(&format!("nodes[{second}].arbiter"), true, expected));
         }
         let clashes = [
@@ -125,7 +124,7 @@ impl Settings {
             ("auto_tie_breaker", self.tie_breakers.is_some()),
         ];
         if let Some((name, _)) = clashes.iter().find(|(_, is_set)| *is_set) {
-            let expected = words!("off, as corosync does not start with both it and a quorum device");
+            let expected = words!("disabled, because corosync cannot combine it with a quorum device");
             return Err(refusal(&format!("options.{name}"), true, expected));
         }
         let weighted = cluster.nodes.iter().position(|node| node.weight() != 1);
@@ -134,13 +133,13 @@ impl Settings {
             return Err(refusal(
                 &format!("nodes[{index}].votes"),
                 votes,
-                words!("1 with the algorithm ffsplit"),
+                words!("1 when the algorithm is ffsplit"),
             ));
         }
         let (votes, usual) = (cluster.nodes[node].weight(), ring.len().saturating_sub(1));
         if algorithm == Some(1) && votes != usual as u128 {
             self.notes.push(words!(
-                "With lms, corosync gives the quorum device {usual} votes by default; here it has {votes}.",
+                "With lms, the quorum device's default vote count is {usual}, but this device has {votes}.",
                 usual,
                 votes
             ));
@@ -153,32 +152,30 @@ impl Settings {
     fn switch_off(&mut self, cluster: &Cluster, ring: usize, listed: u128) -> Result<(), Refusal> {
         if self.two_node && self.tie_breakers.is_some() {
             self.two_node = false;
-            self.notes.push(words!("corosync switches two_node off, as auto_tie_breaker is set."));
+            self.notes.push(words!("corosync disables two_node because auto_tie_breaker is set."));
         }
         if self.two_node && ring > 2 {
             self.notes.push(words!(
-                "two_node is meant for two nodes, but corosync keeps it on with {ring}: remove it.",
+                "two_node is intended for two nodes, but it stays in effect with {ring} nodes. You should remove it.",
                 ring
             ));
         }
         if self.tie_breakers.is_some() && listed % 2 == 1 && !self.wait_for_all {
             if self.last_man_standing {
                 let expected = words!(
-                    "on, as corosync does not start with auto_tie_breaker, last_man_standing and an odd \
-                     number of votes without it"
+                    "enabled, because corosync requires it when auto_tie_breaker and last_man_standing are used with an odd number of votes"
                 );
                 return Err(refusal("options.wait_for_all", false, expected));
             }
             self.tie_breakers = None;
             self.notes.push(words!(
-                "corosync switches auto_tie_breaker off at the start, as the number of votes is odd and \
-                 wait_for_all is not set."
+                "corosync disables auto_tie_breaker at startup, because the number of votes is odd and wait_for_all is not set."
             ));
         }
         if self.last_man_standing && cluster.nodes.iter().any(|node| node.weight() > 1) {
             self.last_man_standing = false;
             self.notes
-                .push(words!("corosync switches last_man_standing off, as a node has more than 1 vote."));
+                .push(words!("corosync disables last_man_standing because a node has more than 1 vote."));
         }
         Ok(())
     }

@@ -2,7 +2,10 @@
 
 crate::model::translations!(crate::survive::systems::etcd);
 
+mod facts;
 mod import;
+
+pub(super) use import::members_with_urls;
 
 use super::raft::{Dialect, Raft};
 use super::{Descriptor, raft};
@@ -15,10 +18,11 @@ use crate::survive::model::{Attribute, Cluster};
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         attributes: &[Attribute::Learner],
+        facts: facts::ALL,
         ..Profile::new("etcd", "etcd", Design::Election, new_rule, recovery)
     },
     formats: &[
-        Format::new(2, Sign::Object { key: "\"peerURLs\"", test: import::is_json }, import::read_json),
+        Format::new(3, Sign::Object { key: "\"peerURLs\"", test: import::is_json }, import::read_json),
         Format::new(9, Sign::Line(import::is_list), import::read_lines),
     ],
     changes: &[
@@ -33,6 +37,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "force new cluster",
         "snapshot restore",
     ],
+    deployment: super::Deployment { keywords: &["etcd"], commands: &["etcdctl member list"] },
     model: raft::MODEL,
 };
 
@@ -46,15 +51,12 @@ const DIALECT: Dialect =
 
 fn notes(_: &Cluster) -> Vec<Words> {
     vec![words!(
-        "Reads are linearizable ones; any member that is up answers serializable reads, perhaps with \
-                 old data."
+        "The results apply to linearizable reads. Any running member still serves serializable reads, which may return stale data."
     )]
 }
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, `--force-new-cluster` makes one survivor a cluster: the \
-                 writes that it missed are lost, and old members that return out of its reach run on as a \
-                 second cluster."
+        "If the quorum is permanently lost, create a new cluster by running `etcdutl snapshot restore` with the same snapshot on every member. Writes that are not in the snapshot are lost. etcd strongly discourages `--force-new-cluster`. See https://etcd.io/docs/v3.6/op-guide/recovery/"
     )
 }

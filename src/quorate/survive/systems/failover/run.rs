@@ -1,19 +1,51 @@
-//! The models of Redis, MySQL, Patroni and Kafka: their own protocols, with time-outs that fit between two steps.
+//! The models of Redis, MySQL, Patroni and Kafka: their own protocols, with timeouts that fit between two steps.
 
-use crate::model::{NodeId, SettingKind, SettingValue, Span, Time};
+use super::Failover;
+use crate::model::{NodeId, PRIORITY_USUAL, SettingKind, SettingValue, Span, Time};
 use crate::scenario::{Scenario, Words};
 use crate::sim::ClientPlan;
+use crate::survive::model::damage::Damage;
 use crate::survive::model::{Cluster, Step};
-use crate::survive::simulation::{Cast, SETTLE, has_cut, plain};
+use crate::survive::simulation::{Cast, MergedController, SETTLE, has_cut, plain};
 
 /// The time after the last loss at which a new client connects.
 const RECONNECT: Span = Span::ms(900);
 
-/// The ids of the nodes: the servers come first.
-pub(in crate::survive) fn ids(cluster: &Cluster, _: Option<usize>) -> Vec<NodeId> {
-    let key = |node: usize| (cluster.nodes[node].arbiter, node);
-    let nodes = || 0..cluster.nodes.len();
-    nodes().map(|node| NodeId::at(nodes().filter(|other| key(*other) < key(node)).count())).collect()
+/// Lists the servers first and the arbiters last, as the protocols expect.
+pub(in crate::survive) fn servers_first(cluster: &Cluster, _: &[Step], _: Option<usize>) -> Cast {
+    let (arbiters, servers): (Vec<_>, Vec<_>) =
+        (0..cluster.nodes.len()).partition(|node| cluster.nodes[*node].arbiter);
+    Cast::of([servers, arbiters].concat())
+}
+
+/// Replaces several arbiters with one controller. If they could elect different leaders, the first candidate wins.
+pub(in crate::survive) fn merge_arbiters(
+    cast: &mut Cast,
+    cluster: &Cluster,
+    steps: &[Step],
+    rule: &Failover,
+    forwards: bool,
+) {
+    if cast.arbiters(cluster).len() < 2 {
+        return;
+    }
+    cast.nodes.retain(|node| !cluster.nodes[*node].arbiter);
+    let cut_off = (0..=steps.len()).map_while(|count| {
+        let net = rule.net(&Damage::of(&steps[..count]));
+        let unregistered = net.up.minus(net.registrations(forwards)[0]);
+        let has_quorum = net.arbiters.iter().any(|arbiter| net.votes(arbiter).is_met());
+        has_quorum.then(|| cast.such(&|node| unregistered.contains(NodeId::at(node))))
+    });
+    cast.controller = Some(MergedController { cut_off: cut_off.collect() });
+}
+
+/// Sets the priorities of a run from those of the cluster's nodes. The first primary may lead regardless of its own.
+pub(in crate::survive) fn set_priorities(run: &mut Scenario, cast: &Cast, priorities: &[u16]) {
+    run.priorities = cast.ordered(priorities);
+    run.priorities.resize(cast.size(), PRIORITY_USUAL);
+    if let Some(leader) = run.leader {
+        run.priorities[leader.index()] = run.priorities[leader.index()].max(1);
+    }
 }
 
 /// The model with its first primary and its clients. `primaries` lists the primary at the start and after each step.
@@ -23,12 +55,11 @@ pub(in crate::survive) fn of(
     steps: &[Step],
     primaries: &[usize],
 ) -> Result<Scenario, Words> {
-    let mut run = plain(cluster.system.id(), cluster.nodes.len())?;
+    let mut run = plain(cluster.system.id(), cast.size())?;
     let (first, last) = (primaries[0], primaries[steps.len()]);
-    run.leader = Some(cast.ids[first]);
+    run.leader = cast.id(first);
     // A client stays with a node for as long as that answers, so a second one connects when the cluster has settled.
-    let client =
-        |node: usize, start| ClientPlan { target: Some(cast.ids[node]), start, ..ClientPlan::default() };
+    let client = |node: usize, start| ClientPlan { target: cast.id(node), start, ..ClientPlan::default() };
     let settled = Time((steps.len() as u64 * SETTLE.0 + RECONNECT.0) * cluster.pace());
     run.clients = vec![client(first, Time(0))];
     run.clients.extend((first != last || has_cut(steps)).then(|| client(last, settled)));

@@ -22,6 +22,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     formats: &[],
     changes: &[],
+    deployment: super::Deployment { keywords: &["galera", "xtradb", "pxc"], commands: &[] },
     model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
 };
 
@@ -31,7 +32,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, `pc.bootstrap=YES` makes a survivor the primary \
-                 component: what was written while it was outside the last one is lost."
+        "If no node is in a primary component, set `pc.bootstrap=YES` on the most advanced node only. Transactions that this node lacks are lost. Bootstrapping both sides of a partition makes their data diverge. See https://mariadb.com/docs/galera-cluster/high-availability/resetting-the-quorum-cluster-bootstrap"
     )
 }

@@ -33,7 +33,7 @@ impl Galera {
 
 fn crashed(who: Words, Tally { have, all, need }: Tally) -> Words {
     words!(
-        "{who} has weight {have} of the {all} of the last primary component and needs {need}",
+        "{who} has {have} of the last primary component's {all} votes and needs {need}",
         who,
         have,
         all,
@@ -44,11 +44,11 @@ fn crashed(who: Words, Tally { have, all, need }: Tally) -> Words {
 fn stopped(who: Words, Tally { have, all, need }: Tally) -> Words {
     if all == 0 {
         return words!(
-            "All the weight has left cleanly, so an operator must bootstrap a new primary component"
+            "All voting nodes have shut down cleanly, so an operator must bootstrap a new primary component"
         );
     }
     words!(
-        "{who} has weight {have} of the {all} that did not leave cleanly and needs {need}",
+        "{who} has {have} of the {all} votes that still count after the clean shutdown and needs {need}",
         who,
         have,
         all,
@@ -57,7 +57,7 @@ fn stopped(who: Words, Tally { have, all, need }: Tally) -> Words {
 }
 
 fn no_data(_: Words, _: Tally) -> Words {
-    words!("No node with data is left in the primary component")
+    words!("No data node remains in the primary component")
 }
 
 impl Rule for Galera {
@@ -101,8 +101,7 @@ impl Rule for Galera {
             return no_voter();
         }
         words!(
-            "Galera needs more than half of the weight of the last primary component, at first {need} of \
-             {all}.",
+            "Galera needs more than half of the last primary component's weight, initially {need} of {all}.",
             need,
             all
         )
@@ -110,15 +109,13 @@ impl Rule for Galera {
 
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
         let mut notes = vec![
-            words!("A component that is not primary refuses reads too, unless `wsrep_dirty_reads` is on."),
+            words!("A non-primary component also rejects reads, unless `wsrep_dirty_reads` is enabled."),
             words!(
-                "Once no component is primary, Galera needs all members of the last one back (after crashes, \
-                 with `pc.recovery`, the default), or an operator who bootstraps one (`pc.bootstrap`); in the \
-                 runs, a majority of them is enough."
+                "After the primary component is lost, either all of its members must return or an operator must bootstrap a new one with `pc.bootstrap`. Returning after a crash requires `pc.recovery`, which is enabled by default. The simulation recovers as soon as a majority returns."
             ),
         ];
         if cluster.sites.len() > 2 {
-            notes.push(words!("When a link between two sites is cut, a third site relays their messages."));
+            notes.push(words!("If the link between two sites fails, a third site relays their messages."));
         }
         notes
     }

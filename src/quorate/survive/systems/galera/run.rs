@@ -14,5 +14,5 @@ pub(super) fn caveat(cluster: &Cluster, _: &Scenario, steps: &[Step]) -> Option<
     let stays_whole =
         || cluster.checked_rule().is_ok_and(|rule| rule.judge(steps).verdict == Verdict::Writes);
     (has_cut(steps) && stays_whole())
-        .then(|| words!("The model relays nothing, so the run may drop a node that Galera keeps."))
+        .then(|| words!("The simulation does not relay messages, so it may drop a node that Galera keeps."))
 }

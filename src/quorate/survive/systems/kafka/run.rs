@@ -1,17 +1,41 @@
-//! Simulates Kafka with timeouts that fit between two steps.
+//! Simulates the Kafka partition that decides a row, with timeouts that fit between two steps.
 
 use super::rule::Kafka;
+use super::topic::{Weakest, weakest_partition};
 use crate::model::SettingValue::{Number, Switch};
-use crate::scenario::{Scenario, Words};
+use crate::model::{NodeId, Time};
+use crate::scenario::{Scenario, Words, words};
+use crate::sim::{Fault, FaultKind};
+use crate::survive::model::damage::Damage;
 use crate::survive::model::{Cluster, Step};
 use crate::survive::simulation::{Cast, reason};
 use crate::survive::systems::failover::run::{choice, ms};
-use crate::survive::systems::failover::{Failover, run};
+use crate::survive::systems::failover::{Controller, Failover, run};
 
-pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
-    let primaries = Failover::new(cluster, Kafka::new).map_err(reason)?.primaries(steps);
+pub(super) fn of(
+    cluster: &Cluster,
+    cast: &Cast,
+    steps: &[Step],
+    holders: &[usize],
+) -> Result<Scenario, Words> {
+    let kafka = weakest_partition(cluster, steps).map_err(reason)?.settings;
+    if kafka.leader.is_none() {
+        return Err(words!("This cluster cannot be simulated, because one of its partitions has no leader."));
+    }
+    let (rule, mut state) = (Failover::new(cluster, Kafka::new).map_err(reason)?, kafka.start());
+    let mut primaries = vec![state.primary.index()];
+    for count in 1..=steps.len() {
+        let mut net = rule.net(&Damage::of(&steps[..count]));
+        net.registered = net.registrations(kafka.forwards())[0];
+        state = kafka.settle(&net, &state);
+        primaries.push(state.primary.index());
+    }
+    if !holders.is_empty() && state.lost_with.is_none() {
+        return Err(words!(
+            "No simulation shows this row, because the data loss requires a different partition or active controller than the simulated one."
+        ));
+    }
     let mut run = run::of(cluster, cast, steps, &primaries)?;
-    let kafka = Kafka::new(cluster).map_err(reason)?;
     let settings = [
         choice(&run, "acks", kafka.acks),
         ("min.insync.replicas", Number(kafka.min_isr)),
@@ -23,4 +47,34 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
     ];
     settings.into_iter().for_each(|(id, value)| run.settings.set(id, value));
     Ok(run)
+}
+
+/// The brokers of the deciding partition, and one controller.
+pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast {
+    let mut cast = run::servers_first(cluster, steps, None);
+    if let Ok(Weakest { nodes, settings }) = weakest_partition(cluster, steps)
+        && !cluster.partitions.is_empty()
+    {
+        cast.nodes.retain(|node| cluster.nodes[*node].arbiter);
+        cast.nodes = [&nodes[..], &cast.nodes].concat();
+        let in_sync = cast.such(&|node| settings.isr.contains(NodeId::at(node)));
+        let lagging = cast.such(&|node| nodes.contains(&node) && cluster.nodes[node].started).minus(in_sync);
+        if !lagging.is_empty() {
+            // Their fetch requests are lost, so they leave the ISR before the first step.
+            cast.setup.push(Fault {
+                kind: FaultKind::Cut { from: lagging, to: in_sync },
+                from: Time(0),
+                until: None,
+            });
+            cast.gaps.push("lagging");
+        }
+    }
+    if let Ok(rule) = Failover::new(cluster, Kafka::new) {
+        run::merge_arbiters(&mut cast, cluster, steps, &rule, false);
+    }
+    cast
+}
+
+pub(super) fn caveat(cluster: &Cluster, _: &Scenario, _: &[Step]) -> Option<Words> {
+    (cluster.partitions.len() > 1).then(|| words!("Only the worst-affected partition is simulated."))
 }

@@ -20,7 +20,10 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     formats: &[Format::new(12, Sign::Line(import::is_config), import::read)],
     changes: &["add controller", "remove controller"],
-    deployment: super::Deployment { keywords: &["kraft", "kafkanodepool", "controller_quorum"], commands: &["kafka-metadata-quorum describe --status"] },
+    deployment: super::Deployment {
+        keywords: &["kraft", "kafkanodepool", "controller_quorum"],
+        commands: &["kafka-metadata-quorum describe --status"],
+    },
     model: raft::MODEL,
 };
 
@@ -31,11 +34,15 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 const DIALECT: Dialect = Dialect {
     pre_vote_since: Some("Kafka 4.0"),
     unstarted: || {
-        words!("Every controller in `controller.quorum.voters` counts towards the quorum size, even if it has not started. Observers do not count.")
+        words!(
+            "Every controller in `controller.quorum.voters` counts towards the quorum size, even if it has not started. Observers do not count."
+        )
     },
     data_at_risk: || words!("can lose metadata if disks are replaced"),
     data_caveat: || {
-        Some(words!("None of these failures loses an acknowledged write, unless controllers restart with empty disks."))
+        Some(words!(
+            "None of these failures loses an acknowledged write, unless controllers restart with empty disks."
+        ))
     },
     ..Dialect::new(notes)
 };

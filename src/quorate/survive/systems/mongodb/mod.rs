@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::mongodb);
 
+mod facts;
 mod import;
 mod rule;
 mod run;
@@ -24,10 +25,15 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         voters_max: Some(rule::VOTERS_MAX),
         // Since 5.0, a member with data is `newlyAdded`, and has no vote, until it has become a secondary.
         counts: |node| node.started || node.arbiter,
+        facts: facts::ALL,
         ..Profile::new("mongodb", "MongoDB", Design::Election, new_rule, recovery)
     },
-    formats: &[Format::new(3, Sign::Object { key: "arbiterOnly", test: import::is_object }, import::read)],
+    formats: &[Format::new(4, Sign::Object { key: "arbiterOnly", test: import::is_object }, import::read)],
     changes: &["defaultwriteconcern", "replsetreconfig"],
+    deployment: super::Deployment {
+        keywords: &["mongo", "psmdb", "replicasetname"],
+        commands: &["rs.conf()"],
+    },
     model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
 };
 
@@ -37,7 +43,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, `rs.reconfig` with `force: true` makes the survivors a \
-                 replica set: the writes that they missed are lost, even those with w: majority."
+        "As a last resort, back up a surviving member and run `rs.reconfig` on it with `force: true`, listing only the surviving members. This can roll back writes, even those with w: majority. See https://www.mongodb.com/docs/manual/tutorial/reconfigure-replica-set-with-unavailable-members/"
     )
 }

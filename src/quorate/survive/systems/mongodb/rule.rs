@@ -75,7 +75,7 @@ impl MongoDb {
 
 fn with_data(who: Words, Tally { have, all, need }: Tally) -> Words {
     words!(
-        "{who} has {have} of {all} voters with data and needs {need} for a majority write",
+        "{who} has {have} of {all} data-bearing voters and needs {need} for a majority write",
         who,
         have,
         all,
@@ -84,7 +84,7 @@ fn with_data(who: Words, Tally { have, all, need }: Tally) -> Words {
 }
 
 fn no_candidate(_: Words, _: Tally) -> Words {
-    words!("No member that is left can be primary")
+    words!("No remaining member can become primary")
 }
 
 impl Rule for MongoDb {
@@ -162,8 +162,7 @@ impl Rule for MongoDb {
     fn data_caveat(&self) -> Option<Words> {
         self.assumes_majority.then(|| {
             words!(
-                "No row loses a write with w: majority, unless a survivor is forced or no disk returns. Any \
-             failover can roll back a write with w: 1."
+                "None of these failures loses a write with w: majority, unless you force a reconfiguration or all disks are lost. Any failover can roll back a write with w: 1."
             )
         })
     }
@@ -175,14 +174,13 @@ impl Rule for MongoDb {
         let (need, all) = (self.majority(), self.votes.total);
         if !self.waits {
             return words!(
-                "MongoDB elects with {need} of {all} votes, and a write with w: 1 needs only the primary.",
+                "MongoDB needs {need} of {all} votes to elect a primary. A write with w: 1 needs only the primary.",
                 need,
                 all
             );
         }
         words!(
-            "MongoDB elects with {need} of {all} votes, and a majority write needs {writes} of {data} \
-             voters with data.",
+            "MongoDB needs {need} of {all} votes to elect a primary. A majority write needs {writes} of {data} data-bearing voters.",
             need,
             all,
             writes = self.write_majority(),
@@ -195,12 +193,11 @@ impl Rule for MongoDb {
         let is_majority = self.writable.total == self.votes.total || self.writable.total > self.majority();
         vec![
             match is_majority {
-                true => words!("The default write concern of this set is w: majority."),
-                false => words!("The default write concern of this set is w: 1, because of its arbiters."),
+                true => words!("This replica set's default write concern is w: majority."),
+                false => words!("This replica set's default write concern is w: 1, because of its arbiters."),
             },
             words!(
-                "Writes with w: 1 go on whenever there is a primary, but may be rolled back when another \
-                 takes over."
+                "Writes with w: 1 succeed whenever there is a primary, but a failover can roll them back."
             ),
         ]
     }

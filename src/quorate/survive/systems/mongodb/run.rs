@@ -13,7 +13,7 @@ pub(super) fn of(
     let arbiters = cast.arbiters(cluster);
     let mut run = Scenario { arbiters, priorities: priorities(cluster), ..voting("raft", &stakes(cluster))? };
     // Without arbiters, a leader of the model stays as long as it can commit, and a primary only with a majority.
-    let keeps_majority = !has_cut(steps) && cluster.after(steps).writes == Answer::Yes;
+    let keeps_majority = !has_cut(steps) && cluster.assumed_outcome(steps).writes == Answer::Yes;
     if writes_alone(cluster) && (keeps_majority || !arbiters.is_empty() || !holders.is_empty()) {
         run.thresholds[1] = 1;
     }
@@ -27,5 +27,5 @@ fn writes_alone(cluster: &Cluster) -> bool {
 
 pub(super) fn caveat(cluster: &Cluster, run: &Scenario, _: &[Step]) -> Option<Words> {
     (writes_alone(cluster) && run.thresholds[1] > 1)
-        .then(|| words!("In the run, writes wait for a majority, so that a primary without one steps down."))
+        .then(|| words!("In the simulation, writes wait for a majority so that the primary steps down when it loses its majority."))
 }

@@ -1,13 +1,15 @@
 //! Simulates MySQL with timeouts that fit between two steps.
 
+use super::WAIT_POINT;
 use super::rule::MySql;
 use crate::model::SettingValue::{Number, Switch};
-use crate::model::{FOLLOW, PROMOTE, Span, Time};
+use crate::model::{FOLLOW, NodeId, PROMOTE, Span, Time};
 use crate::scenario::{Scenario, Words};
 use crate::sim::Intervention;
+use crate::survive::model::options::Options;
 use crate::survive::model::{Cluster, Step};
 use crate::survive::simulation::{Cast, SETTLE, reason};
-use crate::survive::systems::failover::run::ms;
+use crate::survive::systems::failover::run::{choice, ms};
 use crate::survive::systems::failover::{Failover, run};
 
 /// The time after a loss at which MySQL's operator promotes, and that at which the other replicas are told.
@@ -19,6 +21,7 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
     let mysql = MySql::new(cluster).map_err(reason)?;
     let beyond_the_end = (steps.len() as u64 + 2) * SETTLE.0 / 1_000;
     let settings = [
+        choice(&run, WAIT_POINT, Options(cluster).choice(WAIT_POINT).map_err(reason)?),
         ("rpl_semi_sync_source_enabled", Switch(mysql.count > 0)),
         ("rpl_semi_sync_source_wait_for_replica_count", Number(mysql.count.max(1))),
         ("rpl_semi_sync_source_timeout", ms(mysql.timeout_ms.map_or(beyond_the_end, |_| 300))),
@@ -30,9 +33,16 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
         for node in (0..cluster.nodes.len()).filter(|node| is_told(node) && !lost.contains(node)) {
             let (command, after) = OPERATOR[usize::from(node != pair[1])];
             let at = Time(((index as u64 + 1) * SETTLE.0 + after.0) * cluster.pace());
-            let order = |timer| Intervention::Timeout { node: cast.ids[node], timer, at };
+            let order = |timer| Intervention::Timeout { node: NodeId::at(node), timer, at };
             run.interventions.extend(run.spec().timer(command).map(order));
         }
     }
     Ok(run)
+}
+
+/// In the protocol, every replica acknowledges commits.
+pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast {
+    let waits = MySql::new(cluster).is_ok_and(|mysql| mysql.count > 0);
+    let gaps = Vec::from_iter((waits && cluster.nodes.iter().any(|node| node.nosync)).then_some("nosync"));
+    Cast { gaps, ..run::servers_first(cluster, steps, None) }
 }

@@ -3,16 +3,16 @@
 //! A standby that Patroni would not promote gets priority 0, whatever the reason. `synchronous_standby_names` is
 //! approximated by strict quorum mode.
 
-use crate::survive::model::{Cluster, Member, Step};
-use crate::survive::simulation::{Cast, reason, priorities};
-use crate::scenario::{Words, Scenario};
+use super::rule::Patroni;
+use super::standbys::StandbyNames;
+use crate::model::SettingValue::Switch;
 use crate::model::{Span, Time};
-use super::rule::{Patroni};
-use crate::model::SettingValue::{Switch};
+use crate::scenario::{Scenario, Words};
+use crate::sim::{Fault, FaultKind};
+use crate::survive::model::{Cluster, Member, Step};
+use crate::survive::simulation::{Cast, priorities, reason};
 use crate::survive::systems::failover::run::{choice, ms};
 use crate::survive::systems::failover::{Controller, Failover, run};
-use super::standbys::{StandbyNames};
-use crate::sim::{Fault, FaultKind};
 
 /// The time in which the primary chooses its synchronous standby.
 const HEAD_START: Span = Span::ms(300);
@@ -34,7 +34,10 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
     settings.into_iter().for_each(|(id, value)| run.settings.set(id, value));
     let mut priorities = priorities(cluster);
     for (priority, node) in priorities.iter_mut().zip(&cluster.nodes).filter(|(_, node)| !node.arbiter) {
-        if patroni.is_paused || node.lag > patroni.max_lag_bytes.into() || node.nosync && patroni.mode != "off" {
+        if patroni.is_paused
+            || node.lag > patroni.max_lag_bytes.into()
+            || node.nosync && patroni.mode != "off"
+        {
             *priority = 0;
         }
     }
@@ -44,13 +47,19 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
 
 pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast {
     let mut cast = run::servers_first(cluster, steps, None);
-    let (Ok(rule), Ok(patroni)) = (Failover::new(cluster, Patroni::new), Patroni::new(cluster)) else { return cast };
+    let (Ok(rule), Ok(patroni)) = (Failover::new(cluster, Patroni::new), Patroni::new(cluster)) else {
+        return cast;
+    };
     run::merge_arbiters(&mut cast, cluster, steps, &rule, patroni.forwards());
     let primary = cast.ids(&[rule.primary.index()]);
     let standbys = |test: &dyn Fn(&Member) -> bool| {
-        cast.such(&|node| !cluster.nodes[node].arbiter && cluster.nodes[node].started && test(&cluster.nodes[node])).minus(primary)
+        cast.such(&|node| {
+            !cluster.nodes[node].arbiter && cluster.nodes[node].started && test(&cluster.nodes[node])
+        })
+        .minus(primary)
     };
-    let (any, is_managed) = (|test: &dyn Fn(&Member) -> bool| !standbys(test).is_empty(), patroni.mode != "off");
+    let (any, is_managed) =
+        (|test: &dyn Fn(&Member) -> bool| !standbys(test).is_empty(), patroni.mode != "off");
     let gaps = [
         ("pause", patroni.is_paused),
         (StandbyNames::OPTION, patroni.named_count > 0),

@@ -40,7 +40,7 @@ impl Dialect {
             notes,
             unstarted: || {
                 words!(
-                    "A voter counts from the moment it is added, started or not; a learner does not count."
+                    "A voter counts towards the quorum size as soon as it is added, even if it has not started. Learners do not count."
                 )
             },
             data_at_risk: loses_if_forced,
@@ -139,13 +139,11 @@ impl Rule for Raft {
         if cluster.sites.len() > 2 {
             notes.push(match self.dialect.pre_vote_since {
                 Some(version) => words!(
-                    "The answers for links assume pre-vote, the default since {version}; without it, a node \
-                     that is cut off from the leader can force elections.",
+                    "The results for link failures assume pre-vote, which is the default since {version}. Without pre-vote, a node that is cut off from the leader can force elections.",
                     version
                 ),
                 None => words!(
-                    "The answers for links assume pre-vote, which older versions lack; without it, a node \
-                     that is cut off from the leader can force elections."
+                    "The results for link failures assume pre-vote, which older versions lack. Without pre-vote, a node that is cut off from the leader can force elections."
                 ),
             });
         }

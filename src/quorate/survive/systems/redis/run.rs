@@ -27,9 +27,6 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
         ("repl-ping-replica-period", ms(100)),
     ];
     settings.into_iter().for_each(|(id, value)| run.settings.set(id, value));
-    let mut priorities = priorities(cluster);
-    // The priority of a primary does not keep it from being one.
-    priorities[primaries[0]] = priorities[primaries[0]].max(1);
-    run.priorities = cast.ordered(priorities);
+    run::set_priorities(&mut run, cast, &priorities(cluster));
     Ok(run)
 }

@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::zookeeper);
 
+mod facts;
 mod import;
 mod rule;
 mod run;
@@ -19,11 +20,13 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         attributes: &[Attribute::Votes, Attribute::Learner, Attribute::Group],
         votes_max: Stake::MAX,
+        facts: facts::ALL,
         ..Profile::new("zookeeper", "ZooKeeper", Design::Election, new_rule, recovery)
     },
     formats: &[Format::new(13, Sign::Line(import::is_config), import::read)],
     changes: &[],
-    model: Model { ids: run::ids, ..Model::new(run::of) },
+    deployment: super::Deployment { keywords: &["zookeeper", "ticktime"], commands: &["zkCli.sh config"] },
+    model: Model { cast: run::cast, ..Model::new(run::of) },
 };
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
@@ -32,7 +35,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 
 fn recovery() -> Words {
     words!(
-        "If the others are gone for good, the admin command `restore` (since 3.9) loads the same \
-                 snapshot into every server: the writes after that snapshot are lost."
+        "If the quorum is permanently lost, keep a copy of the remaining data directories and start a new ensemble, because the `restore` admin command needs a working quorum. Block client traffic, then restore the same snapshot on every server. Writes that are not in the snapshot are lost. See https://zookeeper.apache.org/doc/current/zookeeperSnapshotAndRestore.html"
     )
 }

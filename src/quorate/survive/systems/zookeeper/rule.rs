@@ -21,7 +21,7 @@ impl ZooKeeper {
     pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
         let ungrouped = cluster.nodes.iter().position(|node| !node.learner && node.group.is_none());
         if let Some(index) = ungrouped.filter(|_| cluster.nodes.iter().any(|node| node.group.is_some())) {
-            let expected = words!("a number, as other nodes have a group");
+            let expected = words!("a number, because other nodes have a group");
             return Err(missing(format!("nodes[{index}].group"), expected));
         }
         let ids: BTreeSet<_> = cluster.nodes.iter().map(|node| node.group).collect();
@@ -44,7 +44,13 @@ impl ZooKeeper {
 }
 
 fn groups(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!("{who} has a majority in {have} of {all} groups and needs one in {need}", who, have, all, need)
+    words!(
+        "{who} has a majority in {have} of {all} groups and needs a majority in {need}",
+        who,
+        have,
+        all,
+        need
+    )
 }
 
 impl Rule for ZooKeeper {
@@ -92,18 +98,16 @@ impl Rule for ZooKeeper {
     }
 
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
-        let mut notes = vec![words!(
-            "A server without a quorum answers no reads either, unless its read-only mode is switched on."
-        )];
+        let mut notes =
+            vec![words!("A server without a quorum also rejects reads, unless read-only mode is enabled.")];
         if cluster.nodes.iter().any(|node| !node.learner && node.group.is_none() && node.weight() != 1) {
             notes.push(words!(
-                "ZooKeeper takes weights only with groups: the answers are those with all voters in one \
-                 group."
+                "ZooKeeper uses weights only if groups are configured. The results assume that all voters are in one group."
             ));
         }
         let ids: BTreeSet<_> = cluster.nodes.iter().filter_map(|node| node.group).collect();
         if ids.len() > self.groups.len() {
-            notes.push(words!("A group of weight 0 does not count."));
+            notes.push(words!("Groups with a total weight of 0 are ignored."));
         }
         notes
     }

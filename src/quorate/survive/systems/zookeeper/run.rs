@@ -1,6 +1,6 @@
 //! Simulates ZooKeeper with Zab.
 
-use crate::model::{Expr, NodeId, NodeSet, Rule};
+use crate::model::{Expr, NodeSet, Rule};
 use crate::quorum::Stake;
 use crate::scenario::{Quorums, Scenario, Words, each_vote};
 use crate::survive::model::{Cluster, Member, Step};
@@ -9,19 +9,19 @@ use crate::survive::simulation::{Cast, majority, plain, ruled};
 use std::collections::BTreeSet;
 
 /// Gives the leader the greatest ID, which Zab elects when the logs are equal.
-pub(super) fn ids(cluster: &Cluster, leader: Option<usize>) -> Vec<NodeId> {
-    let mut ids: Vec<NodeId> = NodeId::all(cluster.nodes.len()).collect();
-    if let Some(leader) = leader.filter(|leader| *leader < ids.len()) {
-        ids[leader..].rotate_right(1);
+pub(super) fn cast(cluster: &Cluster, _: &[Step], leader: Option<usize>) -> Cast {
+    let mut nodes: Vec<usize> = (0..cluster.nodes.len()).collect();
+    if let Some(leader) = leader.filter(|leader| *leader < nodes.len()) {
+        nodes[leader..].rotate_left(1);
     }
-    ids
+    Cast::of(nodes)
 }
 
 /// Zab, with a majority in a majority of the groups.
 pub(super) fn of(cluster: &Cluster, cast: &Cast, _: &[Step], _: &[usize]) -> Result<Scenario, Words> {
     let of_group = |group| {
         let stake = |node: &Member| Stake::new(if node.group == group { node.weight() } else { 0 });
-        cast.ordered(cluster.nodes.iter().map(stake).collect())
+        cast.nodes.iter().map(|node| stake(&cluster.nodes[*node])).collect::<Vec<_>>()
     };
     let groups: BTreeSet<_> =
         cluster.nodes.iter().filter(|node| node.weight() > 0).map(|node| node.group).collect();

@@ -1,11 +1,13 @@
 //! The runs against the table that they show.
 
+mod failover;
+
 use super::figures::{keeps_writing, lost_writes};
 use super::*;
 use crate::model::{NodeId, Span};
 use crate::scenario::{Scenario, Words};
 use crate::survive::READY;
-use crate::survive::model::{Answer, Cluster, Loss, Step, System};
+use crate::survive::model::{Answer, Cluster, Latency, Loss, Step, System};
 use crate::survive::tests::random::clusters;
 use serde_json::json;
 
@@ -93,7 +95,7 @@ fn every_row_with_a_sure_answer_opens_a_run_that_shows_it() {
                 Ok(run) => run,
                 // Only a row that rests on corosync's memory has none.
                 Err(why) if cluster.system == System::Corosync && row.group == Group::Order => {
-                    assert!(why.en.starts_with("No run shows this row"), "{}", why.en);
+                    assert!(why.en.starts_with("No simulation shows this row"), "{}", why.en);
                     continue;
                 }
                 Err(why) => panic!("{}: {}", row.lost.en, why.en),
@@ -135,11 +137,11 @@ fn a_run_says_what_it_is() {
     let run = heavy.run(&[], None).expect("a run");
     assert_eq!(
         run.text.en,
-        "The run is a model of ZooKeeper, with the playground's time-outs. The run has other weights, with the same quorums."
+        "The simulation uses a model of ZooKeeper with Quorate's own timeouts. The simulation uses different weights that produce the same quorums."
     );
     assert_eq!(run.title.en, "Zab with ZooKeeper's votes");
     let lost = heavy.run(&[Step::lose(vec![Loss::Site(0)])], None).expect("a run").text.en;
-    assert!(lost.starts_with("Without a: stops. ") && lost.ends_with("with the same quorums."), "{lost}");
+    assert!(lost.starts_with("Without a: stops. ") && lost.ends_with("produce the same quorums."), "{lost}");
     let scylla = cluster("scylladb", "aaa", json!({})).run(&[], None).expect("a run").title.en;
     assert!(scylla.ends_with("with ScyllaDB's QUORUM"), "{scylla}");
     let validators = cluster("cometbft", "abc", json!({}));
@@ -199,11 +201,19 @@ fn rows_and_runs_agree(count: usize) {
         for row in cluster.survey().rows.iter().filter(|row| row.outcome.writes != Answer::Depends) {
             match cluster.run(&row.steps, row.leader) {
                 Ok(run) if agrees(&cluster, row, &run) => played += 1,
-                Err(why) if why.en.contains("its loss depends on timing") => without_loss += 1,
-                Err(why) if why.en.starts_with("No run shows this row: ") && !cluster.system.fails_over() => {
+                Err(why)
+                    if why.en.contains("does not fully model")
+                        || why.en.contains("a different partition") =>
+                {
                     without_run += 1
                 }
-                Err(why) if why.en.starts_with("These rows open no runs: ") => {}
+                Err(why) if why.en.contains("loss depends on timing") => without_loss += 1,
+                Err(why)
+                    if why.en.starts_with("No simulation shows this row") && !cluster.system.fails_over() =>
+                {
+                    without_run += 1
+                }
+                Err(why) if why.en.starts_with("This cluster cannot be simulated") => {}
                 other => {
                     let text = other.map_or_else(|why| why, |run| run.text).en;
                     wrong.push(format!(
@@ -263,7 +273,7 @@ fn a_row_that_rests_on_autopilot_has_no_run() {
         if let Err(why) = consul.run(&row.steps, row.leader) {
             assert_eq!(
                 why.en,
-                "No run shows this row: the model has no autopilot that removes dead servers."
+                "No simulation shows this row, because the model has no autopilot to remove dead servers."
             );
             without_run.push(row.lost.en.to_string());
         }
@@ -293,7 +303,7 @@ fn a_sentinel_cluster_opens_with_a_lost_write_and_its_advice_shortens_the_window
     };
     let plain = cluster("redis-sentinel", "abcABC", json!({}));
     let advice = plain.survey().data_advice.expect("advice");
-    assert!(advice.text.en.starts_with("Set min-replicas-to-write to 1 and min-replicas-max-lag to 10: "));
+    assert!(advice.text.en.starts_with("Set min-replicas-to-write to 1 and min-replicas-max-lag to 10"));
     let mut shorter = advice.cluster.clone();
     shorter.options.insert("min-replicas-max-lag".into(), 3.into());
     let counts = [&plain, &advice.cluster, &shorter].map(lost);
@@ -304,7 +314,7 @@ fn a_sentinel_cluster_opens_with_a_lost_write_and_its_advice_shortens_the_window
 fn a_replica_set_opens_with_the_site_that_stops_it_even_if_another_row_loses_a_write() {
     let set = cluster("mongodb", "abb", json!({"options": {"w": 1}}));
     let rows = set.survey().rows;
-    assert!(durability::first_loss(&rows).is_some());
+    assert!(first_loss(&rows).is_some());
     assert_eq!(rows[set.shown(&set.opening(None), &rows).expect("a row")].lost.en, "b");
 }
 
@@ -342,7 +352,9 @@ fn a_change_of_settings_is_told_with_what_was_lost_before() {
     let said = told(&plain, &advised(&plain)).expect("a comparison");
     assert_eq!(
         said[0],
-        format!("If you lose all links of n0, the model's lost writes go from {before} to {now}.")
+        format!(
+            "If you lose all links of n0, the number of writes lost in the simulation changes from {before} to {now}."
+        )
     );
     assert!(said[1].starts_with("Before: ") && said[1].contains("however long"), "{said:?}");
     assert!(said[2].starts_with("Now: ") && said[2].contains("about 10 s") && said.len() == 3, "{said:?}");

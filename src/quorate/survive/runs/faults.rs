@@ -1,0 +1,127 @@
+//! Translates the steps of a row into the faults of its run.
+
+use crate::model::{Manner, NodeId, NodeSet, Span, Time};
+use crate::scenario::FaultEntry;
+use crate::sim::{Fault, FaultKind};
+use crate::survive::model::damage::Damage;
+use crate::survive::model::{Cluster, Loss, Step};
+use crate::survive::simulation::{Cast, LAG, MergedController, NEAR, SETTLE};
+
+/// How long a controller that never has a quorum runs anyway, because the protocols need it to start.
+const STARTUP: Span = Span::ms(700);
+
+impl Cluster {
+    /// The nodes that alone have the write which the run of a single step loses; none if it loses none.
+    pub(super) fn sole_holders(&self, steps: &[Step], leader: Option<usize>) -> Vec<usize> {
+        let holders =
+            self.checked_rule().ok().filter(|_| steps.len() == 1).and_then(|rule| rule.sole_holders(steps));
+        let leader = leader.filter(|_| self.system.elects());
+        holders.filter(|holders| leader.is_none_or(|leader| leader == holders[0])).unwrap_or_default()
+    }
+
+    /// Whether a write is lost only if replication lags. A primary that is cut off needs no lag to lose its own.
+    pub(super) fn lags(&self, steps: &[Step], holders: &[usize]) -> bool {
+        holders.len() > 1 || holders.first().is_some_and(|holder| self.lost(steps).contains(holder))
+    }
+
+    /// The faults of some steps. A node that was never started is down from the start. Just before the first step,
+    /// nothing that the `holders` send reaches another copy.
+    pub(super) fn faults(&self, steps: &[Step], holders: &[usize], cast: &Cast) -> Vec<FaultEntry> {
+        let (mut faults, mut down) =
+            (cast.setup.iter().cloned().map(plain).collect::<Vec<_>>(), NodeSet::EMPTY);
+        let (at, holding) = (|time: u64| Time(time * self.pace()), cast.ids(holders));
+        if self.lags(steps, holders) {
+            let to = cast.such(&|node| !self.system.fails_over() || !self.nodes[node].arbiter).minus(holding);
+            let (from, until) = (at(SETTLE.0 - LAG.0), Some(at(SETTLE.0 + 2 * NEAR.0)));
+            faults.push(plain(Fault { kind: FaultKind::Cut { from: holding, to }, from, until }));
+        }
+        let mut crash = |nodes: NodeSet, from, manner, faults: &mut Vec<FaultEntry>| {
+            for node in nodes.minus(down).iter() {
+                // Cassandra's write is gone when the nodes that had it are replaced by empty ones.
+                let amnesia = self.system.has_token_ring() && holding.contains(node);
+                let (kind, until) = (FaultKind::Crash { node, amnesia }, amnesia.then(|| at(2 * SETTLE.0)));
+                faults.push(FaultEntry::new(Fault { kind, from, until }, manner));
+            }
+            down = down.or(nodes);
+        };
+        for node in (0..self.nodes.len()).filter(|node| !self.nodes[*node].started) {
+            crash(cast.ids(&[node]), Time(0), Manner::Plain, &mut faults);
+        }
+        for (number, step) in (1..).zip(steps) {
+            let manner = if step.clean { self.system.descriptor().model.shutdown } else { Manner::Plain };
+            // A crashed leader's last messages arrive before the links fail. Otherwise, its last entry could exist only
+            // on a voter that cannot lead, from which no node in the model would fetch it.
+            let has_crashes = step.losses.iter().any(|loss| !loss.is_cut());
+            let from = at(number * SETTLE.0 + u64::from(has_crashes) * 2 * NEAR.0);
+            for loss in &step.losses {
+                crash(cast.ids(&self.hit(*loss)), at(number * SETTLE.0), manner, &mut faults);
+                faults.extend(
+                    self.cuts(*loss, cast).into_iter().map(|kind| plain(Fault { kind, from, until: None })),
+                );
+            }
+        }
+        faults.extend(self.controller_faults(steps, cast).into_iter().map(plain));
+        faults
+    }
+
+    /// The network faults of a loss.
+    fn cuts(&self, loss: Loss, cast: &Cast) -> Vec<FaultKind> {
+        match loss {
+            Loss::Isolation(node) if self.system.fails_over() => {
+                let island = self.lost_with(node);
+                let (mut group, is_arbiter) = (cast.ids(&island), |node: &usize| self.nodes[*node].arbiter);
+                let has_majority = 2 * island.into_iter().filter(is_arbiter).count()
+                    > (0..self.nodes.len()).filter(is_arbiter).count();
+                if cast.controller.is_some() && has_majority {
+                    group.insert(NodeId::at(cast.nodes.len()));
+                }
+                Vec::from_iter(
+                    (1..cast.size())
+                        .contains(&group.len())
+                        .then(|| FaultKind::Partition { groups: vec![group] }),
+                )
+            }
+            Loss::Link(one, other) => {
+                let at = |site| cast.such(&|node| self.nodes[node].site == Some(site));
+                both_ways(at(one), at(other))
+            }
+            Loss::Isolation(_) | Loss::Node(_) | Loss::Site(_) => Vec::new(),
+        }
+    }
+
+    /// Cuts a merged controller off from the servers that cannot use it, and crashes it when its quorum is lost.
+    fn controller_faults(&self, steps: &[Step], cast: &Cast) -> Vec<Fault> {
+        let Some(MergedController { cut_off }) = &cast.controller else { return Vec::new() };
+        let (node, mut faults) = (NodeId::at(cast.nodes.len()), Vec::new());
+        let at = |count: usize| Time(count as u64 * SETTLE.0 * self.pace());
+        for (count, servers) in cut_off.iter().enumerate() {
+            // An isolated server is already behind a partition.
+            let servers = servers.minus(cast.ids(&Damage::of(&steps[..count]).isolated));
+            let (from, until) = (at(count), (count < steps.len()).then(|| at(count + 1)));
+            faults.extend(both_ways(servers, NodeSet::only(node)).into_iter().map(|kind| Fault {
+                kind,
+                from,
+                until,
+            }));
+        }
+        if cut_off.len() <= steps.len() {
+            faults.push(Fault {
+                kind: FaultKind::Crash { node, amnesia: false },
+                from: at(cut_off.len()).max(Time(STARTUP.0 * self.pace())),
+                until: None,
+            });
+        }
+        faults
+    }
+}
+
+fn plain(fault: Fault) -> FaultEntry {
+    FaultEntry::new(fault, Manner::Plain)
+}
+
+fn both_ways(one: NodeSet, other: NodeSet) -> Vec<FaultKind> {
+    if one.is_empty() || other.is_empty() {
+        return Vec::new();
+    }
+    vec![FaultKind::Cut { from: one, to: other }, FaultKind::Cut { from: other, to: one }]
+}

@@ -1,0 +1,121 @@
+//! Gives a run the names and sites of its cluster, and reads edited sites back.
+
+use super::names;
+use crate::model;
+use crate::model::{NODES_MAX, Site, SpanRange};
+use crate::scenario::{Scenario, fitted_names};
+use crate::survive::model::profile::Arbiters;
+use crate::survive::model::{Cluster, Latency};
+use crate::survive::simulation::Cast;
+
+impl Cluster {
+    /// The cluster with the sites and latencies that one of its runs was given.
+    pub(crate) fn with_sites_of(&self, run: &Scenario) -> Self {
+        let (mut cluster, fitted, (boxes, _)) = (self.clone(), self.fitted(), self.boxes());
+        let Some(nodes) = self.nodes_in(run) else { return cluster };
+        let own = |name: &String| {
+            let known = boxes.iter().zip(&fitted[self.nodes.len()..]).find(|(_, fitted)| *fitted == name);
+            known.map_or(name, |(own, _)| own).clone()
+        };
+        let names: Vec<String> = run.sites.iter().map(|site| own(&site.name)).collect();
+        for (id, node) in run.nodes().zip(&nodes) {
+            let node = &mut cluster.nodes[*node];
+            let site = run.sites.iter().position(|site| site.nodes.contains(id));
+            match self.shows_racks() {
+                true => node.rack = site.map(|site| names[site].clone()).unwrap_or_default(),
+                false => node.site = site,
+            }
+        }
+        if !self.shows_racks() {
+            let place = |name: &String| run.sites.iter().position(|site| site.name == *name).unwrap_or(0);
+            let latency = |own: &model::Latency| Latency {
+                between: own.between.each_ref().map(place),
+                delay: own.delay.most,
+            };
+            cluster.latencies = run.latencies.iter().map(latency).collect();
+            cluster.sites = names;
+            let name = |own: &Self, node: usize| own.nodes[node].site.map(|site| own.sites[site].clone());
+            let moved: Vec<usize> =
+                nodes.iter().copied().filter(|node| name(&cluster, *node) != name(self, *node)).collect();
+            for node in moved {
+                cluster.move_machine(node, cluster.nodes[node].site);
+            }
+            cluster.place_others(self, &nodes);
+            cluster.carry_options(self);
+        }
+        cluster
+    }
+
+    /// Finds the new sites of the nodes that are not simulated. `self` already has the sites of the run.
+    fn place_others(&mut self, before: &Self, simulated: &[usize]) {
+        let (count, is_new) = (self.sites.len(), |name: &String| !before.sites.contains(name));
+        for node in (0..self.nodes.len()).filter(|node| !simulated.contains(node)) {
+            let neighbour = self.on_machine_of(node).into_iter().find(|other| simulated.contains(other));
+            self.nodes[node].site = match neighbour {
+                Some(neighbour) => self.nodes[neighbour].site,
+                None => before.nodes[node].site.map(|site| {
+                    let renamed = (count == before.sites.len() && is_new(&self.sites[site])).then_some(site);
+                    let kept = self.sites.iter().position(|name| *name == before.sites[site]);
+                    kept.or(renamed).unwrap_or_else(|| {
+                        self.sites.push(before.sites[site].clone());
+                        self.sites.len() - 1
+                    })
+                }),
+            };
+        }
+    }
+
+    /// Whether the boxes of a run are racks, because there is only one data centre.
+    fn shows_racks(&self) -> bool {
+        self.sites.len() <= 1 && self.nodes.iter().any(|node| !node.rack.is_empty())
+    }
+
+    /// The names of the boxes, and the box of each node.
+    fn boxes(&self) -> (Vec<String>, Vec<Option<usize>>) {
+        if !self.shows_racks() {
+            return (self.sites.clone(), self.nodes.iter().map(|node| node.site).collect());
+        }
+        let racks = self.racks();
+        let places =
+            (0..self.nodes.len()).map(|node| racks.iter().position(|rack| rack.nodes.contains(&node)));
+        let places = places.collect();
+        (racks.into_iter().map(|rack| rack.name).collect(), places)
+    }
+
+    /// Names that are valid in a scenario: for the nodes, then the boxes, and then a merged controller.
+    fn fitted(&self) -> Vec<String> {
+        let (boxes, _) = self.boxes();
+        let mut all = names::shortened(self.nodes.iter().map(|node| node.name.as_str()).collect());
+        all.extend(boxes.iter().map(String::as_str));
+        if let Arbiters::Controller(name) = self.system.profile().arbiters {
+            all.push(name);
+        }
+        fitted_names(all.into_iter())
+    }
+
+    /// The nodes that a run simulates, as in [`Cast::nodes`]. `None` if it is not a run of this cluster.
+    pub(super) fn nodes_in(&self, run: &Scenario) -> Option<Vec<usize>> {
+        let (last, others) = run.names.split_last().filter(|_| self.nodes.len() <= NODES_MAX)?;
+        let fitted = self.fitted();
+        let is_merged = self.system.has_controller() && fitted.last() == Some(last);
+        let names = if is_merged { others } else { &run.names };
+        names.iter().map(|name| fitted[..self.nodes.len()].iter().position(|own| own == name)).collect()
+    }
+
+    /// Gives a run the names, sites and latencies.
+    pub(super) fn place(&self, run: &mut Scenario, cast: &Cast) {
+        let (names, (boxes, places)) = (self.fitted(), self.boxes());
+        let boxes = &names[self.nodes.len()..][..boxes.len()];
+        run.names = cast.ordered(&names);
+        run.names.extend(cast.controller.as_ref().and(names.last()).cloned());
+        for (place, name) in boxes.iter().enumerate() {
+            run.sites.push(Site::new(name.clone(), cast.such(&|node| places[node] == Some(place))));
+        }
+        for Latency { between, delay } in self.latencies.iter().filter(|_| !self.shows_racks()) {
+            run.latencies.push(model::Latency::new(
+                between.map(|site| boxes[site].clone()),
+                SpanRange::exactly(*delay),
+            ));
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! Maps the nodes of a cluster to the nodes of a run.
+
+use crate::model::{NodeId, NodeSet};
+use crate::sim::Fault;
+use crate::survive::model::Cluster;
+
+/// The nodes that take part in a run.
+pub(in crate::survive) struct Cast {
+    /// The indices of the simulated nodes in the cluster, in the order of their IDs in the run.
+    pub nodes: Vec<usize>,
+    /// One more node, with the last ID, if the cluster's store or controller has several members.
+    pub controller: Option<MergedController>,
+    /// Faults that put the protocol into the state that the cluster describes.
+    pub setup: Vec<Fault>,
+    /// The fields and options in use that the protocol lacks or only approximates.
+    pub gaps: Vec<&'static str>,
+}
+
+/// A single node that represents all arbiters of a cluster.
+pub(in crate::survive) struct MergedController {
+    /// The servers that cannot use it, at the start and after each step. The list ends when the quorum is lost.
+    pub cut_off: Vec<NodeSet>,
+}
+
+impl Cast {
+    pub const fn of(nodes: Vec<usize>) -> Self {
+        Self { nodes, controller: None, setup: Vec::new(), gaps: Vec::new() }
+    }
+
+    /// The number of nodes in the run.
+    pub fn size(&self) -> usize {
+        self.nodes.len() + usize::from(self.controller.is_some())
+    }
+
+    /// The ID of a node of the cluster, if it is simulated.
+    pub fn id(&self, node: usize) -> Option<NodeId> {
+        self.nodes.iter().position(|own| *own == node).map(NodeId::at)
+    }
+
+    /// The IDs of the simulated nodes that pass a test.
+    pub fn such(&self, test: &dyn Fn(usize) -> bool) -> NodeSet {
+        NodeId::all(self.nodes.len()).filter(|id| test(self.nodes[id.index()])).collect()
+    }
+
+    /// The IDs of those of these nodes that are simulated.
+    pub fn ids(&self, nodes: &[usize]) -> NodeSet {
+        self.such(&|node| nodes.contains(&node))
+    }
+
+    /// Selects the values of the simulated nodes from a list with one value for each node of the cluster.
+    pub fn ordered<T: Clone>(&self, values: &[T]) -> Vec<T> {
+        self.nodes.iter().map(|node| values[*node].clone()).collect()
+    }
+
+    pub fn arbiters(&self, cluster: &Cluster) -> NodeSet {
+        self.such(&|node| cluster.nodes[node].arbiter)
+    }
+}
