@@ -4,7 +4,9 @@ use super::recognise::{Content, misplaced, refuse_named};
 use super::{BROKEN, Failure, complain, input, unless_gone};
 use crate::model::{Lang, said};
 use crate::scenario::{self, Refusal};
-use crate::survive::{Answer, Cluster, Imported, READY, STEPS_MAX, Step, import};
+use crate::survive::{
+    Answer, Cluster, Imported, READY, STEPS_MAX, Step, assumptions, import_files, with_notes,
+};
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -14,9 +16,9 @@ const FILE_MAX: usize = 64 << 20;
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// A cluster file, a configuration file, `-` for standard input, or the name of an example cluster.
-    #[arg(value_name = "FILE", long_help = file_help())]
-    file: PathBuf,
+    /// A cluster file, configuration files, `-` for standard input, or the name of an example cluster.
+    #[arg(value_name = "FILE", required = true, long_help = file_help())]
+    files: Vec<PathBuf>,
     #[command(flatten)]
     steps: Steps,
     /// Assign nodes to a site. May be repeated.
@@ -41,10 +43,11 @@ pub(crate) struct Options {
 fn file_help() -> String {
     let ready: Vec<&str> = READY.iter().map(|ready| ready.id).collect();
     format!(
-        "The file that describes the cluster, or `-` for standard input. Accepts a Quorate cluster file, a \
-         configuration (zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, or sentinel.conf \
-         with redis.conf), or command output (rs.conf(), etcdctl member list, pvecm status, consul \
-         operator raft list-peers, patronictl list with show-config, or kafka-topics --describe). You can \
+        "The files that describe the cluster, or `-` for standard input. Accepts one Quorate cluster file, or \
+         any number of configurations (zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, \
+         sentinel.conf, redis.conf, patroni.yml) and command outputs (rs.conf(), etcdctl member list, pvecm \
+         status, consul operator raft list-peers, SENTINEL masters, INFO replication, patronictl list and \
+         show-config, kafka-topics --describe, MySQL's SHOW VARIABLES). You can \
          also name an example cluster: {}.",
         ready.join(", ")
     )
@@ -91,10 +94,16 @@ impl FromArgMatches for Steps {
 
 /// Prints the answer, and gives the exit code.
 pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-    let refused = |refusal: Refusal| Failure::refused(&input::name(&options.file), &refusal, lang);
-    let text = text_of(&options.file, lang)?;
-    let Imported { mut cluster, notes, .. } = import(&text).map_err(|refusal| {
-        misplaced(&options.file, &text, &[Content::Cluster], lang).unwrap_or_else(|| refused(refusal))
+    let read = |file: &PathBuf| Ok((input::name(file), text_of(file, lang)?));
+    let files = options.files.iter().map(read).collect::<Result<Vec<_>, Failure>>()?;
+    let refused = |refusal: Refusal| match files.as_slice() {
+        [(name, _)] => Failure::refused(name, &refusal, lang),
+        _ => Failure::Input(refusal.sentence(lang)),
+    };
+    let Imported { mut cluster, notes, .. } = import_files(&files).map_err(|refusal| {
+        let mut all = options.files.iter().zip(&files);
+        all.find_map(|(file, (_, text))| misplaced(file, text, &[Content::Cluster], lang))
+            .unwrap_or_else(|| refused(refusal))
     })?;
     notes.iter().for_each(|note| complain(&note.get(lang)));
     options
@@ -115,16 +124,20 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
         cluster.step(names, *clean).map_err(|refusal| refused(Refusal { path, ..refusal }))
     };
     let steps = options.steps.0.iter().map(step).collect::<Result<Vec<_>, _>>()?;
+    let json = |answer| format!("{}\n", with_notes(answer, &notes, lang));
     let text = match options.run {
         Some(row) => run(&cluster, row, &steps, lang)?,
         None if options.cluster => cluster.to_text(),
         None if options.advised => advised(&cluster, lang),
-        None if steps.is_empty() && options.json => format!("{}\n", cluster.survey().to_json(&cluster, lang)),
+        None if steps.is_empty() && options.json => json(cluster.survey().to_json(&cluster, lang)),
         None if steps.is_empty() && cluster.title.is_empty() => cluster.survey().to_text(lang),
         None if steps.is_empty() => format!("{}\n\n{}", cluster.title, cluster.survey().to_text(lang)),
-        None if options.json => format!("{}\n", cluster.after_json(&steps, lang).map_err(refused)?),
+        None if options.json => json(cluster.after_json(&steps, lang).map_err(refused)?),
         None => cluster.after_text(&steps, lang).map_err(refused)?,
     };
+    if options.cluster || options.advised || options.run.is_some() {
+        assumptions(&cluster).iter().for_each(|text| complain(&text.get(lang)));
+    }
     unless_gone(out.write_all(text.as_bytes()))?;
     let is_asked = options.run.is_none() && !steps.is_empty();
     Ok(if is_asked && cluster.after(&steps).writes != Answer::Yes { BROKEN } else { 0 })

@@ -1,7 +1,7 @@
 //! The JSON interface, which reads a cluster and answers one question about it.
 
 use crate::model::Lang;
-use crate::scenario::{Place, Refusal, parse, words};
+use crate::scenario::{Place, Refusal, Words, parse, words};
 use crate::survive::import::{Imported, import};
 use crate::survive::model::{Cluster, NODES_MAX, STEPS_MAX, Step};
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ pub fn answer(text: &str, options: &str) -> Result<Value, Refusal> {
     let lang = options.get("lang").map(|place| place.choice(Lang::CODES)).transpose()?;
     let lang = lang.map_or_else(Lang::default, |index| Lang::ALL[index]);
     let Imported { cluster, notes, .. } = import(text)?;
-    let mut answer = match options.get("steps") {
+    let answer = match options.get("steps") {
         Some(steps) => {
             let steps = steps.items(0, STEPS_MAX)?;
             let steps = steps.iter().map(|step| read_step(&cluster, step)).collect::<Result<Vec<_>, _>>()?;
@@ -28,10 +28,22 @@ pub fn answer(text: &str, options: &str) -> Result<Value, Refusal> {
         }
         None => cluster.survey().to_json(&cluster, lang),
     };
+    Ok(with_notes(answer, &notes, lang))
+}
+
+/// The text of each assumption that is stored in a cluster and still open.
+#[cfg(feature = "cli")]
+pub(crate) fn assumptions(cluster: &Cluster) -> Vec<Words> {
+    let all = super::model::analysis::Analysis::of(cluster).map(|analysis| analysis.assumptions());
+    all.into_iter().flatten().filter(|own| own.id.is_some()).map(|own| own.text).collect()
+}
+
+/// Adds the notes of an import to a result.
+pub(crate) fn with_notes(mut answer: Value, notes: &[Words], lang: Lang) -> Value {
     if let Some(all) = answer["notes"].as_array_mut() {
         all.extend(notes.iter().map(|note| json!(note.get(lang))));
     }
-    Ok(answer)
+    answer
 }
 
 fn read_step(cluster: &Cluster, place: &Place<'_>) -> Result<Step, Refusal> {

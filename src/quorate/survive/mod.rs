@@ -1,8 +1,9 @@
-//! Will my cluster survive? What the loss of nodes, sites and links does to a real system, by its own quorum rule:
-//! whether writes go on, and whether an acknowledged one can be lost.
+//! Determines whether a real cluster still accepts writes after node, site and link failures, and whether it can lose
+//! acknowledged writes.
 //!
-//! A [`Cluster`] is read from a document. [`Cluster::after`] answers one question, and [`Cluster::survey`] the usual
-//! ones, with advice. The answers come from the rules and not from runs, so they are exact and say nothing of time.
+//! A [`Cluster`] is read from a document or [imported](import()) from a system's own files. [`Cluster::after`] answers
+//! one question, and [`Cluster::survey`] computes a table of common failures, with advice. The results come from each
+//! system's rules rather than from simulations, so they say nothing about timing.
 //!
 //! ```
 //! use quorate::survive::{Answer, Cluster, Step};
@@ -32,9 +33,11 @@ mod ready;
 mod tests;
 
 pub use answer::answer;
-pub use import::{Imported, import, is_cluster};
+#[cfg(feature = "cli")]
+pub(crate) use answer::{assumptions, with_notes};
 #[doc(hidden)]
-pub use input::settings::assumption_about;
+pub use import::import_files;
+pub use import::{Imported, import, is_cluster};
 pub(crate) use links::from_link;
 #[cfg(feature = "cli")]
 pub(crate) use links::{FAMILY, named};

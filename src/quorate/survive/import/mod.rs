@@ -9,22 +9,28 @@
 //! | Consul | the output of `consul operator raft list-peers` |
 //! | KRaft | `controller.quorum.voters`, the output of `kafka-metadata-quorum describe --status` |
 //! | CometBFT | `genesis.json`, and the answers of `/genesis` and `/validators` |
-//! | Redis | `sentinel.conf`, with `redis.conf` |
-//! | Patroni | the output of `patronictl list`, with that of `show-config` |
+//! | Redis | `sentinel.conf`, `redis.conf`, the output of `SENTINEL masters` and `INFO replication` |
+//! | MySQL | the output of `SHOW VARIABLES` |
+//! | Patroni | the output of `patronictl list` and `show-config`, `patroni.yml` |
 //! | Kafka | the output of `kafka-topics --describe` |
 //!
-//! The format is recognised by content. Every line that looks like configuration is used, named in a note, or
-//! refused. A cluster goes into links, so it holds no address, key or member id from the file; notes and refusals
-//! do not go into links, and may quote the file, unless it is one of the last three.
+//! The format is recognised by content. Every line is accounted for by an importer, reported in a note, or rejected.
+//! Clusters, notes and errors contain no addresses or passwords from the input.
 
 crate::model::translations!(crate::survive::import);
 
+mod deployment;
+#[cfg(test)]
+mod line_tests;
 #[cfg(test)]
 pub(super) mod tests;
 
 use crate::scenario::{Fenced, Refusal, Words, words};
-use crate::survive::input::source::whole;
-use crate::survive::input::{Format, Report, Sign, changes, json, settings, source};
+use crate::survive::input::files::Files;
+use crate::survive::input::source::{Line, whole};
+use crate::survive::input::unread::{self, Kind};
+use crate::survive::input::{Format, Report, Sign, json, names, source, wraps};
+use crate::survive::model::profile::Design;
 use crate::survive::model::{Cluster, System};
 use serde::de::IgnoredAny;
 
@@ -34,13 +40,16 @@ const FILE_MAX: usize = 1 << 20;
 /// The number of bytes at the start of a file by which its format is recognised.
 const HEAD_MAX: usize = 1 << 18;
 
+/// From this number of full-width lines on, their equal length is not considered a coincidence.
+const WRAPS_MIN: usize = 3;
+
 /// A cluster that was read from a file.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Imported {
     /// The cluster, which has passed [`Cluster::check`].
     pub cluster: Cluster,
-    /// What was assumed or left out, one sentence each. They belong beside the answer.
+    /// Remarks on the input, such as lines that were not used. Assumptions are stored in the cluster.
     pub notes: Vec<Words>,
 }
 
@@ -64,58 +73,156 @@ fn formats() -> Vec<&'static Format> {
 /// If the format is unknown, the file is broken, or it has a setting without which the answer would be wrong. The
 /// refusal names the line, or the field of a JSON value.
 pub fn import(text: &str) -> Result<Imported, Refusal> {
-    let carried = || crate::scenario::from_json(text).ok().and_then(|run| run.cluster);
-    let is_part = |format: &&Format| text.len() <= FILE_MAX && (format.is_part)(text) && carried().is_none();
-    let Some(format) = recognise(text).or_else(|| formats().into_iter().find(is_part)) else {
-        let cluster = Cluster::from_value(&*carried().ok_or_else(|| unknown(text))?)?;
-        return Ok(Imported { cluster, notes: Vec::new() });
-    };
-    if !format.is_large && text.len() > FILE_MAX {
-        let (most, kb) = (FILE_MAX / 1024, text.len().div_ceil(1024));
-        return Err(whole(words!("at most {most} KB", most), words!("{kb} KB", kb)));
-    }
-    let plain = source::plain(text);
-    let mut report = Report::default();
-    let is_document = format.rank == DOCUMENT.rank;
-    let mut cluster = (format.read)(if is_document { text } else { &plain }, &mut report)?;
-    cluster.assumptions.extend(report.assumptions);
-    let mut notes = report.notes;
-    cluster.check()?;
-    if plain.len() <= FILE_MAX && serde_json::from_str::<IgnoredAny>(&plain).is_err() {
-        notes.extend(changes::note(&plain, cluster.system.descriptor().changes).filter(|_| !is_document));
-        for other in formats().into_iter().filter(|other| other.rank != format.rank) {
-            let lines = source::lines(&plain).filter(|line| match other.sign {
-                Sign::Line(test) => test(line.text),
-                Sign::Object { key, .. } => !is_document && line.text.contains(key),
-            });
-            notes.extend(if format.is_private || other.is_private {
-                settings::left_out(lines)
-            } else {
-                source::left_out(lines)
-            });
-        }
-    }
-    Ok(Imported { cluster, notes })
+    import_all(&[("", text)])
 }
 
-/// Whether a text is meant for [`import`], and is not a scenario, a recording or a history. It may still be broken.
-/// Only the first 256 KB are looked at.
+/// Like [`import`], for several files that describe one cluster. Each is a pair of a name and a text.
+///
+/// # Errors
+/// As for [`import`]. If there are several files, notes and errors name the file.
+pub fn import_files(files: &[(String, String)]) -> Result<Imported, Refusal> {
+    import_all(&files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect::<Vec<_>>())
+}
+
+fn import_all(files: &[(&str, &str)]) -> Result<Imported, Refusal> {
+    for (name, text) in files {
+        let Some(cluster) = own_format(text) else { continue };
+        if files.len() > 1 {
+            let found = words!("a Quorate file, which must be opened on its own");
+            let expected = words!("a configuration file or command output");
+            return Err(Refusal { path: (*name).into(), ..whole(expected, found) });
+        }
+        return Ok(Imported { cluster: cluster?, notes: Vec::new() });
+    }
+    let size = files.iter().map(|(_, text)| text.len()).sum();
+    if size > FILE_MAX
+        && !files.iter().any(|(_, text)| recognise(&head(text)).is_some_and(|format| format.is_large))
+    {
+        return Err(too_large(size));
+    }
+    let files = Files::new(files);
+    let (cluster, report, _) = read_unwrapped(&files).map_err(|refusal| files.locate_refusal(refusal))?;
+    Ok(Imported { cluster, notes: report.notes.iter().map(|note| files.locate(note)).collect() })
+}
+
+/// Reads a cluster file, or a scenario that contains a cluster. Returns `None` for any other text.
+fn own_format(text: &str) -> Option<Result<Cluster, Refusal>> {
+    let plain = head(text);
+    match recognise(&plain) {
+        Some(format) if format.rank != DOCUMENT.rank => None,
+        Some(_) if text.len() > FILE_MAX => Some(Err(too_large(text.len()))),
+        Some(_) => Some(document(text, &source::plain(text))),
+        None => Some(Cluster::from_value(&*crate::scenario::from_json(text).ok()?.cluster?)),
+    }
+}
+
+fn too_large(size: usize) -> Refusal {
+    let (most, kb) = (FILE_MAX / 1024, size.div_ceil(1024));
+    whole(words!("at most {most} KB", most), words!("{kb} KB", kb))
+}
+
+/// A cluster, its report, and the number of unread lines.
+type Reading = (Cluster, Report, usize);
+
+/// Reads the text as it is, unless joining wrapped lines lets the importer understand more of it.
+fn read_unwrapped(files: &Files) -> Result<Reading, Refusal> {
+    let (original, numbers) = (read(&files.text, files), &files.continuations);
+    if numbers.is_empty() || files.text.len() > FILE_MAX || matches!(original, Ok((_, _, 0))) {
+        return original;
+    }
+    let joined = |keep| read(&wraps::join(&files.text, numbers, keep), files);
+    let Ok((cluster, mut report, unread)) = joined(true) else { return original };
+    let is_worse = |(other, _, count): &Reading| unread >= *count || cluster.nodes.len() < other.nodes.len();
+    // Joining must not merely hide a line at the end of a value that the importer ignores.
+    let hides = || {
+        numbers.len() < WRAPS_MIN
+            && joined(false).is_ok_and(|(other, ..)| {
+                Cluster { assumptions: cluster.assumptions.clone(), ..other } == cluster
+            })
+    };
+    if original.as_ref().is_ok_and(is_worse) || hides() {
+        return original;
+    }
+    report.notes.push(words!(
+        "Line {line}: long lines appear to be wrapped from here on, so they were rejoined.",
+        line = numbers[0] - 1
+    ));
+    Ok((cluster, report, unread))
+}
+
+fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
+    let head = if text.len() > FILE_MAX { head(text) } else { text.into() };
+    let mut report = Report::new(files.starts.clone());
+    let deployment =
+        deployment::refusal(&head).filter(|_| recognise(&deployment::remainder(&head)).is_none());
+    let format = recognise(&head).or_else(|| part(&head).filter(|_| deployment.is_none()));
+    let Some(format) = format else { return Err(deployment.unwrap_or_else(|| unknown(text))) };
+    let mut cluster =
+        (format.read)(text, &mut report).map_err(|refusal| deployment.clone().unwrap_or(refusal))?;
+    // A deployment file is read only if it has a member list that needs no assumptions.
+    if let Some(refusal) = deployment.clone().filter(|_| !report.assumptions.is_empty()) {
+        return Err(refusal);
+    }
+    let system = cluster.system;
+    let only_members_matter = deployment.is_some() && system.profile().design != Design::Failover;
+    let classify = |line: Line<'_>| match other_system(line.text, system) {
+        _ if only_members_matter => Kind::Text,
+        Some(other) => Kind::System(other.name()),
+        None if unread::is_prose(line.text) => Kind::Text,
+        None => Kind::Configuration,
+    };
+    let is_document = format.rank == DOCUMENT.rank;
+    let unread = if is_document {
+        0
+    } else {
+        unread::report(text, system.descriptor().changes, &classify, &mut report)
+    };
+    cluster.assumptions.append(&mut report.assumptions);
+    cluster.check()?;
+    Ok((cluster, report, unread))
+}
+
+/// The system other than `own` of which a line is characteristic.
+fn other_system(line: &str, own: System) -> Option<System> {
+    let matches = |system: &System| {
+        system.descriptor().formats.iter().any(|format| match format.sign {
+            Sign::Line(test) => test(line),
+            Sign::Object { key, .. } => line.contains(key),
+        })
+    };
+    System::ALL.iter().copied().find(matches).filter(|_| !matches(&own))
+}
+
+/// Whether a text is meant for [`import`], and is not a scenario, a recording or a history. It may still be invalid
+/// or incomplete. Only the first 256 KB are examined.
 #[must_use]
 pub fn is_cluster(text: &str) -> bool {
-    recognise(text).is_some()
+    let Files { text, continuations, .. } = Files::new(&[("", &head(text))]);
+    // A scenario with a syntax error may mention the same settings as a configuration file.
+    let may_be_part = json::start(&text).is_none() && !text.contains("\"protocol\"");
+    recognise(&text).is_some()
+        || may_be_part && (part(&text).is_some() || deployment::kind(&text).is_some())
+        || !continuations.is_empty() && recognise(&wraps::join(&text, &continuations, true)).is_some()
 }
 
-fn recognise(text: &str) -> Option<&'static Format> {
-    let end = (0..=text.len().min(HEAD_MAX)).rfind(|&end| text.is_char_boundary(end))?;
-    let head = source::plain(&text[..end]);
-    let keys = json::start(&head).map(|start| json::keys(&head[start..])).unwrap_or_default();
+fn head(text: &str) -> std::borrow::Cow<'_, str> {
+    let end = (0..=text.len().min(HEAD_MAX)).rfind(|&end| text.is_char_boundary(end));
+    source::plain(&text[..end.unwrap_or(0)])
+}
+
+fn part(text: &str) -> Option<&'static Format> {
+    formats().into_iter().find(|format| (format.is_part)(text))
+}
+
+fn recognise(head: &str) -> Option<&'static Format> {
+    let keys = json::start(head).map(|start| json::keys(&head[start..])).unwrap_or_default();
     // The first line of a recording has a `system` too.
     if json::has_any(&keys, &["protocol", "recording"]) {
         return None;
     }
     formats().into_iter().find(|format| match format.sign {
-        Sign::Line(test) => test(&head),
-        Sign::Object { test, .. } => test(&head, &keys),
+        Sign::Line(test) => test(head),
+        Sign::Object { test, .. } => test(head, &keys),
     })
 }
 
@@ -141,19 +248,18 @@ fn unknown(text: &str) -> Refusal {
     {
         return refusal;
     }
-    let expected = words!(
-        "a cluster with `system`, a `zoo.cfg`, a `corosync.conf`, a `genesis.json`, \
-         `controller.quorum.voters`, a `sentinel.conf`, or the output of `rs.conf()`, `etcdctl member list`, \
-         `pvecm status`, `consul operator raft list-peers`, `patronictl list` or `kafka-topics --describe`"
-    );
-    // What follows the first word may be a password.
-    let first =
-        source::lines(text).next().and_then(|line| line.text.split_inclusive([' ', '\t', '=', ':']).next());
-    whole(
-        expected,
-        first.map_or_else(
-            || words!("an empty text"),
-            |word| words!("a text that begins with {start}", start = source::quoted(word.trim_end())),
-        ),
+    // Anything after the first word may be a password.
+    let first = source::lines(text).next().and_then(|line| line.text.split([' ', '\t', '=', ':']).next());
+    let found = match first.map(names::public) {
+        None => words!("empty text"),
+        Some(None) => words!("text in an unknown format"),
+        Some(Some(word)) => words!("text that begins with {start}", start = source::quoted(&word)),
+    };
+    whole(supported(), found)
+}
+
+fn supported() -> Words {
+    words!(
+        "a cluster file with `system`, a configuration (`zoo.cfg`, `corosync.conf`, `genesis.json`, `controller.quorum.voters`, `sentinel.conf`, `patroni.yml`), or the output of `rs.conf()`, `etcdctl member list`, `pvecm status`, `consul operator raft list-peers`, `SENTINEL masters`, `INFO replication`, `patronictl list`, `kafka-topics --describe` or MySQL's `SHOW VARIABLES`"
     )
 }

@@ -27,7 +27,7 @@ pub(in crate::survive) const PATRONI: &str = include_str!("samples/patronictl.ou
 pub(in crate::survive) const TOPIC: &str = include_str!("samples/kafka-topics.out");
 const DOCUMENT: &str = "{\"system\": \"etcd\",\n \"nodes\": [{\"name\": \"a\"}]}\n";
 
-fn samples() -> impl Iterator<Item = &'static str> {
+pub(super) fn samples() -> impl Iterator<Item = &'static str> {
     [ZOO, COROSYNC, GENESIS, GENTXS, CONSUL, KRAFT, PVECM, SENTINEL, PATRONI, TOPIC, DOCUMENT]
         .into_iter()
         .chain(MONGO)
@@ -57,6 +57,14 @@ pub(in crate::survive) fn notes(text: &str) -> String {
     import(text).expect("a cluster").notes.iter().map(|note| note.get(Lang::En)).collect::<Vec<_>>().join(" ")
 }
 
+pub(in crate::survive) fn cluster(text: &str) -> crate::survive::Cluster {
+    import(text).unwrap_or_else(|refusal| panic!("{refusal}\n{text}")).cluster
+}
+
+pub(in crate::survive) fn assumed(text: &str) -> String {
+    cluster(text).assumptions.join(", ")
+}
+
 pub(in crate::survive) fn refusal(text: &str) -> Refusal {
     assert!(is_cluster(text), "{text}");
     import(text).unwrap_err()
@@ -73,8 +81,9 @@ fn no_address_or_key_reaches_the_cluster() {
 }
 
 #[test]
-fn no_message_about_a_failover_system_has_a_password_or_an_address() {
-    for sample in [SENTINEL, PATRONI, TOPIC] {
+fn no_message_has_a_password_or_an_address() {
+    for sample in [SENTINEL, PATRONI, TOPIC, ZOO, COROSYNC, PVECM, CONSUL, KRAFT, ETCD[0], MONGO[0], GENESIS]
+    {
         let lines: Vec<&str> = sample.lines().collect();
         let changed = |at: usize, line: &str| [&lines[..at], &[line], &lines[at + 1..]].concat().join("\n");
         let mut texts =
@@ -121,7 +130,14 @@ fn a_second_system_in_the_text_is_noted() {
         [ZOO, COROSYNC, CONSUL, KRAFT, PVECM, ETCD[0], ETCD[3], MONGO[0], GENESIS, SENTINEL, PATRONI, TOPIC];
     for (first, second) in all.iter().flat_map(|a| all.map(|b| (*a, b))).filter(|(a, b)| a != b) {
         let text = format!("{first}\n$ next\n{second}");
-        assert!(import(&text).is_err() || notes(&text).contains("is left out of the answer"), "{text}");
+        // These pairs describe one cluster.
+        let related = [[COROSYNC, PVECM], [KRAFT, TOPIC], [PATRONI, ETCD[0]], [PATRONI, ETCD[3]]];
+        if import(&text).is_ok()
+            && !related.iter().any(|pair| pair.contains(&first) && pair.contains(&second))
+        {
+            assert!(notes(&text).contains("was not used"), "{text}");
+            assert!(["other-system", "unread-lines"].iter().any(|id| assumed(&text).contains(id)), "{text}");
+        }
     }
 }
 

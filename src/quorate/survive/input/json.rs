@@ -75,22 +75,25 @@ pub(in crate::survive) fn parse_as<T: DeserializeOwned>(
             let found = if error.is_data() {
                 words!("more values than a cluster can have")
             } else {
-                let all = text[start..].lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
-                // A whole file may stand on one line.
-                let near = (0..=error.column().saturating_sub(20)).rfind(|&at| all.is_char_boundary(at));
-                words!("text that is broken near {near}", near = quoted(all[near.unwrap_or(0)..].trim()))
+                words!("a syntax error near column {column}", column = error.column())
             };
             (line, found)
         }
         _ => (line_at(text, text.trim_end().len()), words!("text that ends too early")),
     };
-    Err(refuse_line(line, words!("a part of a complete, well-formed object"), found))
+    Err(refuse_line(line, words!("part of a complete, well-formed object"), found))
 }
 
 /// The refusal of the field at `path`, which is missing if its value is `null`.
 pub(in crate::survive) fn refuse(path: String, expected: Words, value: &Value) -> Refusal {
-    let found = if value.is_null() { Found::Nothing } else { Found::Value(quoted(&value.to_string())) };
+    let found = if value.is_null() { Found::Nothing } else { Found::Value(shown(value)) };
     Refusal { path, expected, found }
+}
+
+/// Describes a value in an error. Only numbers are quoted, because other values may be private.
+pub(in crate::survive) fn shown(value: &Value) -> Words {
+    let text = value.to_string();
+    if text.trim_matches('"').parse::<f64>().is_ok() { quoted(&text) } else { words!("something else") }
 }
 
 /// The items of a list; none for any other value.

@@ -1,15 +1,18 @@
-//! Texts that list members more than once: of two clusters, or of one at two times.
+//! Input that lists members more than once, either for two clusters or for one cluster at different times.
 //!
-//! Only a command or a header begins another list, and the last list counts. Rows that cannot be of one cluster are
-//! refused. All others are read as one cluster, with a note wherever a second one may begin.
+//! A command, a header or a new file starts another list, and the last list is used. Rows that cannot belong to one
+//! cluster are rejected. Rows that might not are read as one cluster, which is recorded as an assumption.
 
+use super::Report;
 use super::source::{Line, lines};
+use super::wraps::PLACEHOLDER;
 use crate::scenario::{Refusal, Words, words};
+use crate::survive::model::facts::{LAST_LIST, ONE_CLUSTER};
 
 /// The members of one list, each with its line.
 pub(in crate::survive) type List<'a, T> = Vec<(Line<'a>, T)>;
 
-/// The lists in which rows stand, as they are read.
+/// Collects rows into lists.
 pub(in crate::survive) struct Lists<'a, T> {
     lists: Vec<List<'a, T>>,
     /// Whether the next row belongs to the last list.
@@ -29,20 +32,26 @@ impl<'a, T> Lists<'a, T> {
         self.is_open = true;
     }
 
+    /// Closes the current list if this line is in another file.
+    pub fn close_at_new_file(&mut self, line: Line<'_>, report: &Report) {
+        self.is_open &= self.lists.last().is_some_and(|list| !report.separates(list[0].0, line));
+    }
+
     /// The latest row, if its list is open.
     pub fn latest(&mut self) -> Option<&mut T> {
         self.lists.last_mut().filter(|_| self.is_open)?.last_mut().map(|(_, row)| row)
     }
 
     /// The last list, with a note if an earlier one has other members. `key` is what tells members apart.
-    pub fn last<K: Ord>(mut self, key: impl Fn(&T) -> K, notes: &mut Vec<Words>) -> List<'a, T> {
+    pub fn last<K: Ord>(mut self, key: impl Fn(&T) -> K, report: &mut Report) -> List<'a, T> {
         let keys = |list: &List<'a, T>| {
             list.iter().map(|(_, row)| key(row)).collect::<std::collections::BTreeSet<_>>()
         };
         let Some(last) = self.lists.pop() else { return Vec::new() };
         let own = keys(&last);
-        let other = self.lists.iter().find(|list| keys(list) != own);
-        notes.extend(other.map(|other| replaces(last[0].0.number, other[0].0.number)));
+        if let Some(other) = self.lists.iter().find(|list| keys(list) != own) {
+            replaces(last[0].0.number, other[0].0.number, report);
+        }
         last
     }
 }
@@ -52,38 +61,40 @@ pub(in crate::survive) fn below_empty_line<'a, T>(text: &str, rows: &List<'a, T>
     let within = rows.first()?.0.number..=rows.last()?.0.number;
     let filled: Vec<usize> =
         lines(text).map(|line| line.number).filter(|number| within.contains(number)).collect();
-    let steps = || filled.windows(2).map(|pair| (pair[1], pair[1] - pair[0]));
+    let all: Vec<&str> = text.lines().collect();
+    let distance = |pair: &[usize]| all[pair[0]..pair[1]].iter().filter(|line| **line != PLACEHOLDER).count();
+    let steps = || filled.windows(2).map(|pair| (pair[1], distance(pair)));
     let usual = if rows.len() > 2 { steps().map(|(_, step)| step).min()? } else { 1 };
     let (number, _) = steps().find(|(_, step)| *step > usual)?;
     rows.iter().map(|(line, _)| *line).find(|line| line.number >= number)
 }
 
-/// The note that a row is set apart from the one above.
-pub(in crate::survive) fn gap(line: Line<'_>) -> Words {
-    doubt(line, words!("the list has a gap above this member"))
+/// The reason for a [`doubt`] about a row that is separated from the previous one.
+pub(in crate::survive) fn gap() -> Words {
+    words!("the list has a gap above this member")
 }
 
-/// The note that a row may be of another cluster than those above.
-pub(in crate::survive) fn doubt(line: Line<'_>, reason: Words) -> Words {
-    words!(
-        "Line {line}: {reason}, so another cluster may begin here. This list counts as one cluster; if its members \
-         are of several, give one list at a time.",
-        line = line.number,
-        reason
+/// Records that the row on this line may belong to another cluster.
+pub(in crate::survive) fn doubt(line: usize, reason: Words, report: &mut Report) {
+    report.assume(&ONE_CLUSTER, "");
+    report.notes.push(words!("Line {line}: {reason}, so another cluster may begin here.", line, reason));
+}
+
+/// The error for a row with a duplicate ID.
+pub(in crate::survive) fn repeated(line: Line<'_>) -> Refusal {
+    super::source::refuse_line(
+        line.number,
+        words!("a member with a unique ID (paste one list at a time)"),
+        words!("a duplicate"),
     )
 }
 
-/// The refusal of a row with the id of an earlier one.
-pub(in crate::survive) fn repeated(line: Line<'_>) -> Refusal {
-    line.refuse(words!("a member that is not listed above (give one list at a time)"))
-}
-
-/// The note that the list at one line stands in place of an earlier one.
-pub(in crate::survive) fn replaces(line: usize, earlier: usize) -> Words {
-    words!(
-        "Line {line}: another list of members begins after that at line {earlier}. The answer is for the \
-         later one alone.",
+/// Records that the list on one line replaces an earlier list.
+pub(in crate::survive) fn replaces(line: usize, earlier: usize, report: &mut Report) {
+    report.assume(&LAST_LIST, "");
+    report.notes.push(words!(
+        "Line {line}: another list of members starts here and replaces the list on line {earlier}.",
         line,
         earlier
-    )
+    ));
 }

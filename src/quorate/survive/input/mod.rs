@@ -2,13 +2,16 @@
 
 crate::model::translations!(crate::survive::input);
 
-pub(super) mod changes;
+pub(super) mod files;
 pub(super) mod json;
 pub(super) mod lists;
 pub(super) mod names;
+mod prefixes;
 mod report;
 pub(super) mod settings;
 pub(super) mod source;
+pub(super) mod unread;
+pub(super) mod wraps;
 
 pub(super) use report::Report;
 
@@ -34,14 +37,12 @@ pub(super) struct Format {
     /// Whether a text is a file of this system that does not describe a cluster by itself.
     pub is_part: fn(&str) -> bool,
     pub read: Reader,
-    /// Whether the text may contain passwords, so that no message may quote it.
-    pub is_private: bool,
     /// Whether the text may exceed the usual size limit.
     pub is_large: bool,
 }
 
 impl Format {
     pub const fn new(rank: u8, sign: Sign, read: Reader) -> Self {
-        Self { rank, sign, is_part: |_| false, read, is_private: false, is_large: false }
+        Self { rank, sign, is_part: |_| false, read, is_large: false }
     }
 }

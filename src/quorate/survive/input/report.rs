@@ -1,7 +1,7 @@
 //! What an importer has done with each line, and what it had to assume.
 
-use super::source::Line;
-use crate::scenario::Words;
+use super::source::{Line, line_at};
+use crate::scenario::{Words, words};
 use crate::survive::model::facts::Fact;
 use std::collections::BTreeSet;
 
@@ -12,20 +12,62 @@ pub(in crate::survive) struct Report {
     pub notes: Vec<Words>,
     /// Entries for `Cluster::assumptions`.
     pub assumptions: Vec<String>,
-    accounted: BTreeSet<usize>,
+    /// Indexed by line number. A genesis file can have millions of lines.
+    accounted: Vec<bool>,
+    /// The byte offset of the last span, and the number of line breaks before it.
+    cursor: (usize, usize),
+    flagged: BTreeSet<usize>,
     /// The first line of each file but the first.
     file_starts: Vec<usize>,
 }
 
 impl Report {
+    pub fn new(file_starts: Vec<usize>) -> Self {
+        Self { file_starts, ..Self::default() }
+    }
+
+    /// Accounts for the lines of a value that occupies these bytes of the text.
+    pub fn account_span(&mut self, text: &str, span: std::ops::Range<usize>) {
+        let (from, breaks) = if self.cursor.0 <= span.start { self.cursor } else { (0, 0) };
+        let first = breaks + line_at(&text[from..], span.start - from);
+        self.cursor = (span.start, first - 1);
+        text[span].lines().zip(first..).for_each(|(text, number)| self.account(Line { number, text }));
+    }
+
+    /// Marks a line as unread configuration, even if part of it was used or it looks like a prompt.
+    pub fn flag(&mut self, line: Line<'_>) {
+        self.flagged.insert(line.number);
+    }
+
+    /// Records a setting that is not modelled. `fact` is `UNUSED` or a variant, and `name` must not be private.
+    pub fn not_modelled(&mut self, line: Line<'_>, fact: &Fact, name: &str) {
+        self.account(line);
+        self.assume(fact, name);
+        self.notes.push(words!("Line {line}: `{name}` is not modelled.", line = line.number, name));
+    }
+
+    pub(super) fn is_accounted(&self, line: Line<'_>) -> bool {
+        self.accounted.get(line.number) == Some(&true)
+    }
+
+    pub(super) fn is_flagged(&self, line: Line<'_>) -> bool {
+        self.flagged.contains(&line.number)
+    }
+
     /// Marks a line as used, or as known to have no effect on any result.
     pub fn account(&mut self, line: Line<'_>) {
-        self.accounted.insert(line.number);
+        self.accounted.resize(self.accounted.len().max(line.number + 1), false);
+        self.accounted[line.number] = true;
     }
 
     /// The index of the file that contains a line. Files that were pasted together may count as one.
     pub fn file_of(&self, line: Line<'_>) -> usize {
         self.file_starts.partition_point(|start| *start <= line.number)
+    }
+
+    /// Whether two lines are known to come from different files.
+    pub fn separates(&self, a: Line<'_>, b: Line<'_>) -> bool {
+        self.file_of(a) != self.file_of(b)
     }
 
     /// Records an assumption. The subject may be empty. It appears in links, so it must not be private.

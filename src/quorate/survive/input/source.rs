@@ -13,18 +13,18 @@ pub(in crate::survive) struct Line<'a> {
 }
 
 impl Line<'_> {
-    /// The refusal of this text.
+    /// The error for this line. It shows at most the name of a setting, because values may be private.
     pub fn refuse(self, expected: Words) -> Refusal {
-        refuse_line(self.number, expected, quoted(self.text))
-    }
-
-    /// The note that this setting is left out.
-    pub fn not_modelled(self) -> Words {
-        words!(
-            "Line {line}: {setting} is not modelled, so the real cluster may behave differently.",
-            line = self.number,
-            setting = quoted(self.text)
-        )
+        let is_name = |key: &str| {
+            let stem = key.trim_end_matches(|c: char| c.is_ascii_digit()).trim_end_matches('.');
+            !stem.is_empty() && stem.chars().all(|c| c.is_ascii_alphabetic() || c == '_')
+        };
+        let key = self.text.split_once('=').or(self.text.split_once(": ")).map(|(key, _)| key.trim());
+        let found = match key.filter(|key| is_name(key)) {
+            Some(key) => words!("an unsupported value for {key}", key = quoted(key)),
+            None => words!("something else"),
+        };
+        refuse_line(self.number, expected, found)
     }
 
     /// Whether this is the prompt of a shell with its command, or the name of a file as `head` prints it.
@@ -41,29 +41,14 @@ impl Line<'_> {
 
     /// The refusal of a setting that no answer can leave out.
     pub fn refuse_setting(self) -> Refusal {
-        self.refuse(words!("a setting whose effect on the quorum is modelled"))
+        self.refuse(words!("a setting that Quorate can model"))
     }
 
     /// Reads `digits`, a part of this line.
     pub fn whole_number(self, digits: &str) -> Result<u64, Refusal> {
-        let refuse = |_| self.refuse(words!("a setting with a whole number"));
+        let refuse = |_| self.refuse(words!("set to a whole number"));
         digits.trim().parse().map_err(refuse)
     }
-}
-
-/// The note that lines which look like configuration were not used, if there are any.
-pub(in crate::survive) fn left_out<'a>(lines: impl IntoIterator<Item = Line<'a>>) -> Option<Words> {
-    let mut lines = lines.into_iter();
-    let (line, text) = lines.next().map(|first| (first.number, quoted(first.text)))?;
-    Some(match lines.last() {
-        None => words!("Line {line}: {text} is left out of the answer.", line, text),
-        Some(last) => words!(
-            "Line {line}: {text} is left out of the answer, as are others up to line {last}.",
-            line,
-            text,
-            last = last.number
-        ),
-    })
 }
 
 /// The refusal of the line with this number.

@@ -28,7 +28,16 @@ pub(super) struct Descriptor {
     pub formats: &'static [Format],
     /// Commands and settings that affect the quorum but are not imported, in lower case with spaces for punctuation.
     pub changes: &'static [&'static str],
+    pub deployment: Deployment,
     pub model: Model,
+}
+
+/// What to tell a user who provides Helm values, a manifest or a Compose file.
+pub(super) struct Deployment {
+    /// Lower-case words that identify the system in such a file.
+    pub keywords: &'static [&'static str],
+    /// The commands whose output describes the running cluster. Empty if the system has no importer.
+    pub commands: &'static [&'static str],
 }
 
 impl System {

@@ -2,10 +2,12 @@
 //!
 //! Nearly all of a large genesis file is accounts. They are passed over while parsing, and never held in memory.
 
+use super::facts;
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::input::source::{Line, left_out, line_at, lines, whole};
+use crate::scenario::{Refusal, words};
+use crate::survive::input::source::whole;
 use crate::survive::input::{Report, json, names};
+use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde::de::{
     Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor,
@@ -47,8 +49,9 @@ pub(super) fn is_wrapped(text: &str) -> bool {
 
 /// Reads the validators.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
-    let (Pruned(file), mut end) = json::parse_as(text, json::start(text).unwrap_or(0))?;
+    let start = json::start(text).unwrap_or(0);
+    let (Pruned(file), mut end) = json::parse_as(text, start)?;
+    report.account_span(text, start..end);
     let genesis = unwrapped(&file);
     let (mut nodes, mut addresses) = (Vec::new(), BTreeSet::new());
     listed(genesis, &mut nodes, &mut addresses)?;
@@ -58,24 +61,20 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     while (nodes.len() as u128) < total {
         let Some(start) = json::start(&text[end..]) else {
             let expected =
-                words!("all {total} validators, with the pages of `/validators` one after another", total);
+                words!("a list of all {total} validators (paste every page of `/validators`)", total);
             return Err(whole(expected, words!("only {count}", count = nodes.len())));
         };
         let (Pruned(page), next) = json::parse_as(text, end + start)?;
         listed(unwrapped(&page), &mut nodes, &mut addresses)?;
+        report.account_span(text, end + start..next);
         end = next;
     }
-    if let Some(at) = json::start(&text[end..]).map(|at| end + at).filter(|at| is_wrapped(&text[*at..])) {
-        notes.extend(left_out(
-            lines(&text[at..]).take(1).map(|line| Line { number: line_at(text, at), ..line }),
-        ));
+    if nodes.is_empty() {
+        nodes = staked(&genesis["app_state"], report)?;
     }
     if nodes.is_empty() {
-        nodes = staked(&genesis["app_state"], notes)?;
-    }
-    if nodes.is_empty() {
-        let expected = words!("a genesis file with validators, or the answer of a node's `/validators`");
-        return Err(whole(expected, words!("one without validators")));
+        let expected = words!("a genesis file with validators, or a response from `/validators`");
+        return Err(whole(expected, words!("a file without validators")));
     }
     names::assign(&mut nodes, |index| format!("validator-{}", index + 1));
     Ok(Cluster::new(System::CometBft, nodes))
@@ -102,7 +101,7 @@ fn listed(genesis: &Value, nodes: &mut Vec<Member>, addresses: &mut BTreeSet<Str
             .as_str()
             .is_some_and(|address| !address.is_empty() && !addresses.insert(address.into()))
         {
-            return Err(refuse("address", words!("a member that is not listed above")));
+            return Err(refuse("address", words!("unique among the validators")));
         }
         nodes.push(node);
     }
@@ -110,15 +109,12 @@ fn listed(genesis: &Value, nodes: &mut Vec<Member>, addresses: &mut BTreeSet<Str
 }
 
 /// The validators that the SDK's staking module chooses at the start: those with the most tokens.
-fn staked(state: &Value, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal> {
-    let mut nodes = candidates(state, notes)?;
+fn staked(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
+    let mut nodes = candidates(state, report)?;
     let tokens = nodes.iter().fold(0_u128, |sum, node| sum.saturating_add(node.votes.get()));
     // The reduction is in the chain's program and not in the file. With too small a one, the chain would not start.
     let reduction = POWER_REDUCTIONS[usize::from(tokens / POWER_REDUCTIONS[0] >= Stake::MAX.get())];
-    notes.push(words!(
-        "The file lists no powers, so each is taken to be the validator's tokens divided by {reduction}, rounded down.",
-        reduction
-    ));
+    report.assume(&facts::POWER_REDUCTION, &reduction.to_string());
     let all = nodes.len();
     for node in &mut nodes {
         node.votes = Stake::new(node.votes.get() / reduction);
@@ -129,8 +125,8 @@ fn staked(state: &Value, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal>
         nodes.truncate(most.get().try_into().unwrap_or(usize::MAX));
     }
     if nodes.len() < all {
-        notes.push(words!(
-            "Candidates without power or beyond `max_validators` are left out: {count} of {all}.",
+        report.notes.push(words!(
+            "The results exclude {count} of {all} candidates, which have no voting power or exceed `max_validators`.",
             count = all - nodes.len(),
             all
         ));
@@ -139,7 +135,7 @@ fn staked(state: &Value, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal>
 }
 
 /// The validators of the staking module that are not jailed, and those that gentxs create, with their tokens as votes.
-fn candidates(state: &Value, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal> {
+fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
     let candidate = |about: &Value, tokens: &Value, path: String| {
         let mut node = Member::new(about["description"]["moniker"].as_str().unwrap_or_default());
         let refuse = || json::refuse(path, words!("a whole number of tokens"), tokens);
@@ -169,7 +165,13 @@ fn candidates(state: &Value, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refu
                 if kind.ends_with("CreateValidator") {
                     nodes.push(candidate(body, &body["value"]["amount"], path.clone())?);
                 } else if kind.ends_with("elegate") || kind.contains("CreateValidator") {
-                    notes.push(words!("`{path}` moves stake in a way that is not counted.", path));
+                    report.assume(
+                        &UNUSED,
+                        if kind.ends_with("elegate") { "MsgDelegate" } else { "MsgWrappedCreateValidator" },
+                    );
+                    report
+                        .notes
+                        .push(words!("`{path}` changes stake in a way that Quorate does not model.", path));
                 }
             }
         }
@@ -261,7 +263,7 @@ pub(super) fn is_genesis(head: &str, keys: &[String]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::survive::import::tests::{GENESIS, GENTXS, notes, refusal, summary};
+    use crate::survive::import::tests::{GENESIS, GENTXS, assumed, notes, refusal, summary};
 
     #[test]
     fn powers_are_exact_wherever_the_list_stands() {
@@ -280,7 +282,7 @@ mod tests {
     #[test]
     fn gentxs_and_staking_stand_in_for_an_empty_list() {
         assert_eq!(summary(GENTXS), "big 90, old 50, bonded 20");
-        assert!(notes(GENTXS).contains("divided by 1000000,") && notes(GENTXS).ends_with("1 of 4."));
+        assert!(assumed(GENTXS) == "power-reduction:1000000" && notes(GENTXS).contains("1 of 4 "));
         let wei = GENTXS.replace("000000\"", "000000000000000000000000\"");
         assert_eq!(summary(&wei), "big 90000000, old 50000000, bonded 20000000");
     }
@@ -297,7 +299,7 @@ mod tests {
 
     #[test]
     fn a_second_file_is_noted() {
-        assert!(notes(&format!("{GENESIS}{GENESIS}")).contains("is left out"));
+        assert!(notes(&format!("{GENESIS}{GENESIS}")).contains("this looks like"));
     }
 
     #[test]

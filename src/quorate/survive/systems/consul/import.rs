@@ -2,10 +2,12 @@
 //!
 //! Nomad prints the same table. Its rows are left out, or refused if there are no others.
 
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::input::lists::{List, Lists, below_empty_line, gap, repeated};
-use crate::survive::input::source::{Line, left_out, lines, refuse_line};
+use super::facts;
+use crate::scenario::{Refusal, words};
+use crate::survive::input::lists::{List, Lists, below_empty_line, doubt, gap, repeated};
+use crate::survive::input::source::{Line, lines, refuse_line};
 use crate::survive::input::{Report, names};
+use crate::survive::model::facts::{LAST_LIST, UNUSED};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -15,6 +17,10 @@ const SETTINGS: [&str; 2] = ["CleanupDeadServers", "MinQuorum"];
 
 /// The settings with which Consul Enterprise promotes and demotes servers by itself, unless they are empty.
 const TAGS: [&str; 2] = ["RedundancyZoneTag", "UpgradeVersionTag"];
+
+/// The autopilot settings that only affect when a server counts as healthy or is promoted.
+const HARMLESS: [&str; 4] =
+    ["LastContactThreshold", "MaxTrailingLogs", "ServerStabilizationTime", "DisableUpgradeMigration"];
 
 /// A server, as it is listed.
 struct Peer<'a> {
@@ -40,15 +46,15 @@ pub(super) fn is_list(text: &str) -> bool {
 
 /// Reads the servers.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
-    let (mut lists, mut others, mut settings) = (Lists::new(), Vec::new(), Vec::new());
+    let (mut lists, mut settings) = (Lists::new(), Vec::new());
     let (mut is_in_table, mut asks_nomad, mut first_of_nomad) = (false, false, None);
     for line in lines(text) {
         if let Some(peer) = peer(line.text) {
             if peer.is_of_nomad(asks_nomad) {
                 first_of_nomad.get_or_insert(line.number);
-                others.push(line);
             } else {
+                report.account(line);
+                lists.close_at_new_file(line, report);
                 lists.push(line, peer);
             }
             is_in_table = true;
@@ -64,15 +70,15 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
             [key, "=", value] if SETTINGS.contains(key) && !asks_nomad => {
                 settings.push((line, option(line, key, value)?))
             }
-            [key, "=", "\"\""] if TAGS.contains(key) => {}
-            _ if TAGS.iter().any(|key| line.text.contains(key)) => notes.push(line.not_modelled()),
+            [key, "=", "\"\""] if TAGS.contains(key) => report.account(line),
+            [key, "=", _] if HARMLESS.contains(key) => report.account(line),
+            ["Node", "ID", ..] => report.account(line),
+            [key, "=", _] if TAGS.contains(key) => report.not_modelled(line, &UNUSED, key),
             _ if is_in_table && (has_address || has_vote) => {
-                return Err(
-                    line.refuse(words!("a whole server, as `consul operator raft list-peers` prints it"))
-                );
+                return Err(line.refuse(words!("a complete row of `consul operator raft list-peers`")));
             }
             _ if has_address || has_vote || SETTINGS.iter().any(|key| line.text.contains(key)) => {
-                others.push(line)
+                report.flag(line)
             }
             _ => {}
         }
@@ -80,22 +86,24 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         is_in_table = words.starts_with(&["Node", "ID"]);
         lists.is_open &= !is_in_table && !line.is_prompt() && !line.text.contains("list-peers");
     }
-    let mut replaced = Vec::new();
-    let peers = lists.last(|peer| (peer.id, peer.is_voter), &mut replaced);
+    let peers = lists.last(|peer| (peer.id, peer.is_voter), report);
+    let is_replaced = report.assumptions.iter().any(|id| id == LAST_LIST.id);
     let start = peers.first().map(|(line, _)| line.number);
     if let (None, Some(number)) = (start, first_of_nomad) {
-        let found = words!("one of Nomad, which is not modelled");
-        return Err(refuse_line(number, words!("a server of Consul"), found));
+        let found = words!("a Nomad server, which Quorate does not model");
+        return Err(refuse_line(number, words!("a Consul server"), found));
     }
     // Settings above the last of several lists may be those of another cluster.
-    let is_earlier = |(line, _): &(Line<'_>, _)| !replaced.is_empty() && Some(line.number) < start;
-    let (earlier, settings): (Vec<_>, Vec<_>) = settings.into_iter().partition(is_earlier);
-    others.extend(earlier.into_iter().map(|(line, _)| line));
-    others.sort_by_key(|line| line.number);
-    notes.extend(left_out(others).into_iter().chain(replaced));
-    notes.extend(below_empty_line(text, &peers).or_else(|| below_label(text, &peers)).map(gap));
+    settings.retain(|(line, _)| !is_replaced || Some(line.number) > start);
+    settings.iter().for_each(|(line, _)| report.account(*line));
+    if !settings.iter().any(|(_, (name, _))| name == "cleanup_dead_servers") {
+        report.assume(&facts::AUTOPILOT, "");
+    }
+    if let Some(line) = below_empty_line(text, &peers).or_else(|| below_label(text, &peers)) {
+        doubt(line.number, gap(), report);
+    }
     let options = settings.into_iter().map(|(_, option)| option).collect();
-    Ok(Cluster { options, ..Cluster::new(System::Consul, servers(peers, notes)?) })
+    Ok(Cluster { options, ..Cluster::new(System::Consul, servers(peers, report)?) })
 }
 
 /// The first row below a comment or a label, such as `dc2:`, within a list.
@@ -107,11 +115,10 @@ fn below_label<'a>(text: &str, peers: &List<'a, Peer<'a>>) -> Option<Line<'a>> {
 }
 
 /// The nodes of one list.
-fn servers(peers: List<'_, Peer<'_>>, notes: &mut Vec<Words>) -> Result<Vec<Member>, Refusal> {
+fn servers(peers: List<'_, Peer<'_>>, report: &mut Report) -> Result<Vec<Member>, Refusal> {
     if let Some((line, _)) = peers.iter().filter(|(_, peer)| peer.leads).nth(1) {
-        return Err(
-            line.refuse(words!("a follower, as the list has a leader above (give one list at a time)"))
-        );
+        return Err(line
+            .refuse(words!("a follower, because the list already has a leader (paste one list at a time)")));
     }
     let (mut nodes, mut ids) = (Vec::new(), BTreeSet::new());
     for (line, peer) in peers {
@@ -122,10 +129,7 @@ fn servers(peers: List<'_, Peer<'_>>, notes: &mut Vec<Words>) -> Result<Vec<Memb
         nodes.push(Member { learner: !peer.is_voter, ..Member::new(name) });
     }
     if nodes.iter().any(|node| node.learner) {
-        notes.push(words!(
-            "A server that does not vote is taken to stay so, though autopilot promotes a new one once it \
-             is stable."
-        ));
+        report.assume(&facts::NON_VOTERS, "");
     }
     names::assign(&mut nodes, |index| format!("consul-{}", index + 1));
     Ok(nodes)
@@ -159,7 +163,7 @@ fn is_id_or_address(word: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use crate::survive::import;
-    use crate::survive::import::tests::{CONSUL, notes, refusal, summary};
+    use crate::survive::import::tests::{CONSUL, cluster, notes, refusal, summary};
     use serde_json::{Value, json};
 
     #[test]
@@ -179,20 +183,21 @@ mod tests {
         let moved = CONSUL.replace(":8300", ":5647");
         let asked = format!("$ nomad operator raft list-peers\n{moved}");
         for text in [&nomad, &asked, "a.global 1 10.0.0.1:5647 leader true"] {
-            assert!(refusal(text).to_string().contains("one of Nomad"), "{text}");
+            assert!(refusal(text).to_string().contains("a Nomad server"), "{text}");
         }
         assert_eq!(
             summary(&format!("me@nomad:~$ consul operator raft list-peers\n{moved}")),
             summary(CONSUL)
         );
         let both = format!("{CONSUL}{nomad}$ nomad operator autopilot get-config\nMinQuorum = 3");
-        assert_eq!(import(&both).expect("a cluster").cluster, import(CONSUL).expect("a cluster").cluster);
-        assert!(notes(&both).starts_with("Line 7: `kv-a") && notes(&both).contains("up to line 12"));
+        assert_eq!(summary(&both), summary(CONSUL));
+        assert!(import(&both).expect("a cluster").cluster.options.is_empty());
+        assert!(notes(&both).starts_with("Line 7 to line 12: this looks like"));
     }
 
     #[test]
     fn a_list_ends_only_where_another_begins() {
-        assert_eq!(import(&CONSUL.replace("\nkv-d", "\ncommits\nkv-d")), import(CONSUL));
+        assert_eq!(cluster(&CONSUL.replace("\nkv-d", "\ncommits\nkv-d")), cluster(CONSUL));
         for label in ["\n# new\nkv-d", "\ndc2:\nkv-d"] {
             let text = CONSUL.replace("\nkv-d", label);
             assert_eq!(summary(&text), summary(CONSUL));
@@ -207,7 +212,7 @@ mod tests {
         assert!(notes(&spaced).starts_with("Line 6: the list has a gap"));
         let two = format!("{CONSUL}MinQuorum = 3\n$ next\nfar 1 10.0.0.9:8300 leader true");
         assert!(import(&two).expect("a cluster").cluster.options.is_empty());
-        assert!(notes(&two).starts_with("Line 6: `MinQuorum = 3` is left out"));
+        assert!(notes(&two).contains("Line 6: this looks like"));
     }
 
     #[test]
@@ -215,12 +220,12 @@ mod tests {
         for (whole, broken) in
             [("leader ", "leadr "), ("false", "fal"), ("kv-d", "#kv-d"), ("kv-d", "> kv-d")]
         {
-            assert!(refusal(&CONSUL.replace(whole, broken)).to_string().contains("a whole server"));
+            assert!(refusal(&CONSUL.replace(whole, broken)).to_string().contains("a complete row"));
         }
         let two = format!("{CONSUL}Node ID Address State Voter\nfar 1 10.0.0.9:8300 leader true");
         assert_eq!(summary(&two), "far 1");
         assert!(notes(&two).starts_with("Line 7: another list"));
         let members = format!("{CONSUL}Node Address Status Type\nweb 10.0.0.9:8301 alive client");
-        assert!(notes(&members).starts_with("Line 7: `web"));
+        assert!(notes(&members).contains("Line 7: this looks like"));
     }
 }

@@ -1,9 +1,11 @@
 //! `corosync.conf`: its `nodelist` and its `quorum` section, with the defaults of `votequorum_readconfig`.
 
-use crate::scenario::{Refusal, Words, words};
-use crate::survive::input::lists::replaces;
-use crate::survive::input::source::{Line, left_out, lines, refuse_line, whole};
+use super::facts;
+use crate::scenario::{Refusal, words};
+use crate::survive::input::lists::{repeated, replaces};
+use crate::survive::input::source::{Line, lines, refuse_line, whole};
 use crate::survive::input::{Report, names};
+use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -54,48 +56,53 @@ pub(super) fn is_config(text: &str) -> bool {
 
 /// Reads the cluster. A quorum device is its last node.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
-    let entries = last_file(entries(text)?, notes);
-    notes.extend(left_out(entries.iter().filter(|entry| entry.is_stray()).map(|entry| entry.line)));
+    let entries = entries(text)?;
+    for entry in &entries {
+        if entry.is_stray() {
+            report.flag(entry.line);
+        } else if entry.value.is_none()
+            || entry.path.contains('.') && !entry.line.text.starts_with(&entry.path)
+        {
+            report.account(entry.line);
+        }
+    }
+    let entries = last_file(entries, report);
     let mut list = nodelist(&entries)?;
     if list.nodes.is_empty() {
-        list = unlisted(&entries, notes)?;
+        list = unlisted(&entries, report)?;
     }
     if find(&entries, "quorum.provider").is_none() {
-        notes.push(words!(
-            "The file has no `provider: corosync_votequorum`. It is assumed: without it, corosync is always quorate."
-        ));
+        report.assume(&facts::VOTEQUORUM, "");
     }
     let mut cluster = Cluster::new(System::Corosync, Vec::new());
-    let device = device(&entries, &list, notes)?;
+    let device = device(&entries, &list, report)?;
     for Entry { line, path, value } in &entries {
         let (Some(key), Some(value)) = (path.strip_prefix("quorum."), *value) else { continue };
         if (device.is_some() || !key.starts_with("device."))
-            && let Some(option) = option(*line, key, value, &list, notes)?
+            && let Some(option) = option(*line, key, value, &list, report)?
         {
             cluster.options.insert(key.trim_start_matches("device.net.").into(), option);
         }
     }
     let breaks_ties = device.is_some() || cluster.options.get("auto_tie_breaker") == Some(&true.into());
     if list.is_guessed && breaks_ties {
-        notes.push(words!(
-            "The file does not give every node's id, so ties are broken by the order of the nodes."
-        ));
+        report.assume(&facts::NODE_IDS, "");
     }
     let ring = list.nodes.len();
     list.nodes.extend(device);
     cluster.nodes = list.named();
     cluster.check().map_err(|refusal| at_its_line(refusal, &entries, ring))?;
+    super::quorumtool::account_if_consistent(text, &cluster, report);
     Ok(cluster)
 }
 
 /// The entries of the last of several files. A file has one `nodelist`, and the next begins where a section is repeated.
-fn last_file<'a>(mut entries: Vec<Entry<'a>>, notes: &mut Vec<Words>) -> Vec<Entry<'a>> {
+fn last_file<'a>(mut entries: Vec<Entry<'a>>, report: &mut Report) -> Vec<Entry<'a>> {
     let Some(last) = entries.iter().rposition(|entry| entry.path == "nodelist") else { return entries };
     let Some(earlier) = entries[..last].iter().rposition(|entry| entry.path == "nodelist") else {
         return entries;
     };
-    notes.push(replaces(entries[last].line.number, entries[earlier].line.number));
+    replaces(entries[last].line.number, entries[earlier].line.number, report);
     let mut seen = BTreeSet::new();
     let is_repeated = |(at, entry): (usize, &Entry<'_>)| {
         entry.value.is_none() && !entry.path.contains('.') && !seen.insert(entry.path.clone()) && at > earlier
@@ -135,13 +142,12 @@ fn option(
     key: &str,
     value: &str,
     list: &Nodelist,
-    notes: &mut Vec<Words>,
+    report: &mut Report,
 ) -> Result<Option<Value>, Refusal> {
     let id = |word: &str| {
         let id = word.parse().ok().filter(|id| list.ids.contains(id));
-        id.map(|id| list.public_id(id)).ok_or_else(|| {
-            line.refuse(words!("a setting with `lowest`, `highest` or the ids of listed nodes"))
-        })
+        id.map(|id| list.public_id(id))
+            .ok_or_else(|| line.refuse(words!("set to `lowest`, `highest` or the IDs of listed nodes")))
     };
     Ok(match (key, value) {
         ("two_node" | "wait_for_all" | "last_man_standing" | "auto_tie_breaker", _) => {
@@ -176,18 +182,22 @@ fn option(
         }
         // Heuristics run only if `mode` says so.
         _ if key.starts_with("device.heuristics.") && key != "device.heuristics.mode" => None,
+        ("votes" | "expected_votes_tracking" | "device.master_wins" | "device.heuristics.mode", _) => {
+            report.not_modelled(line, &UNUSED, key);
+            None
+        }
         _ => {
-            notes.push(line.not_modelled());
+            report.flag(line);
             None
         }
     })
 }
 
 /// The quorum device, if there is one.
-fn device(entries: &[Entry<'_>], list: &Nodelist, notes: &mut Vec<Words>) -> Result<Option<Member>, Refusal> {
+fn device(entries: &[Entry<'_>], list: &Nodelist, report: &mut Report) -> Result<Option<Member>, Refusal> {
     let Some((model, _)) = find(entries, "quorum.device.model").filter(|(_, model)| !model.is_empty()) else {
         if let Some(section) = entries.iter().find(|entry| entry.path == "quorum.device") {
-            notes.push(words!(
+            report.notes.push(words!(
                 "Line {line}: the device has no `model`, so corosync does not use it.",
                 line = section.line.number
             ));
@@ -206,7 +216,7 @@ fn device(entries: &[Entry<'_>], list: &Nodelist, notes: &mut Vec<Words>) -> Res
             return Err(line.refuse(words!("`lms`, unless the device has `votes: 1`")));
         }
         if votes != 1 && algorithm.is_none() {
-            notes.push(words!(
+            report.notes.push(words!(
                 "Line {line}: the device has no `votes`, so corosync gives it {votes}, though `ffsplit` needs `votes: 1`.",
                 line = model.number,
                 votes
@@ -214,7 +224,9 @@ fn device(entries: &[Entry<'_>], list: &Nodelist, notes: &mut Vec<Words>) -> Res
         }
         votes.into()
     } else {
-        return Err(model.refuse(words!("followed by the device's `votes`, as not every node has one vote")));
+        return Err(model.refuse(words!(
+            "followed by the device's `votes`, because not every node has exactly one vote"
+        )));
     };
     Ok(Some(device))
 }
@@ -240,7 +252,7 @@ fn nodelist(entries: &[Entry<'_>]) -> Result<Nodelist, Refusal> {
         };
         if id.is_some() && ids.contains(&id) {
             let line = field("nodeid").map_or(opening.line, |(line, _)| line);
-            return Err(line.refuse(words!("a member that is not listed above")));
+            return Err(repeated(line));
         }
         ids.push(id);
         nodes.push(member);
@@ -251,25 +263,23 @@ fn nodelist(entries: &[Entry<'_>]) -> Result<Nodelist, Refusal> {
 }
 
 /// The nodes of a multicast cluster, of which the file tells only the votes.
-fn unlisted(entries: &[Entry<'_>], notes: &mut Vec<Words>) -> Result<Nodelist, Refusal> {
+fn unlisted(entries: &[Entry<'_>], report: &mut Report) -> Result<Nodelist, Refusal> {
     let Some((line, votes)) = find(entries, "quorum.expected_votes") else {
         return Err(whole(
             words!("a `corosync.conf` with a `nodelist` or `expected_votes`"),
-            words!("one with neither"),
+            words!("a file with neither"),
         ));
     };
     let device =
         find(entries, "quorum.device.votes").map_or(Ok(0), |(line, votes)| line.whole_number(votes))?;
     let count = line.whole_number(votes)?.saturating_sub(device);
     if !(1..=NODES_MAX).contains(&count) {
-        return Err(
-            line.refuse(words!("the votes of 1 to {NODES_MAX} nodes, as there is no `nodelist`", NODES_MAX))
-        );
+        return Err(line.refuse(words!(
+            "a vote count for 1 to {NODES_MAX} nodes, because there is no `nodelist`",
+            NODES_MAX
+        )));
     }
-    notes.push(words!(
-        "Line {line}: there is no `nodelist`, so each expected vote is taken for a node.",
-        line = line.number
-    ));
+    report.assume(&facts::ONE_VOTE_EACH, "");
     Ok(Nodelist {
         nodes: vec![Member::new(""); count as usize],
         ids: (1..=count).collect(),
@@ -334,12 +344,12 @@ fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
                 return Err(unclosed(*outer));
             }
             if open.len() == DEPTH_MAX {
-                return Err(line.refuse(words!("`key: value`, or the opening or the end of a section")));
+                return Err(line.refuse(words!("`key: value`, or the start or end of a section")));
             }
             entries.push(Entry { line, path: path(name), value: None });
             open.push((name, line));
         } else if content == "}" {
-            open.pop().ok_or_else(|| line.refuse(words!("the end of a section that is open")))?;
+            open.pop().ok_or_else(|| line.refuse(words!("the end of an open section")))?;
         } else if let Some((key, value)) =
             content.split_once('=').filter(|(key, _)| open.is_empty() && SETTINGS.contains(&key.trim()))
         {
@@ -349,7 +359,7 @@ fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
         } else if let Some((key, value)) = setting {
             entries.push(Entry { line, path: path(key.trim()), value: Some(value.trim()) });
         } else {
-            return Err(line.refuse(words!("`key: value`, or the opening or the end of a section")));
+            return Err(line.refuse(words!("`key: value`, or the start or end of a section")));
         }
     }
     open.last().map_or(Ok(entries), |(_, line)| Err(unclosed(*line)))
@@ -358,86 +368,10 @@ fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
 fn unclosed(opening: Line<'_>) -> Refusal {
     refuse_line(
         opening.number,
-        words!("a section that is closed"),
-        words!("one whose closing brace is missing"),
+        words!("the start of a complete section"),
+        words!("a section without a closing brace"),
     )
 }
 
 #[cfg(test)]
-mod tests {
-    use crate::survive::import;
-    use crate::survive::import::tests::{COROSYNC, notes, refusal, summary};
-    use serde_json::{Value, json};
-
-    /// A file whose `quorum` section has its own settings from line 3 on.
-    fn file(quorum: &str, ids: &[u64]) -> String {
-        let nodes: String = ids.iter().map(|id| format!("node {{\nnodeid: {id}\n}}\n")).collect();
-        format!("quorum {{\nprovider: corosync_votequorum\n{quorum}\n}}\nnodelist {{\n{nodes}}}")
-    }
-
-    fn options(text: &str) -> Value {
-        import(text).expect("a cluster").cluster.options.into()
-    }
-
-    #[test]
-    fn a_pair_with_a_quorum_device() {
-        assert_eq!(summary(COROSYNC), "pve-a 1 id=2, node-1 1 id=1, qdevice 1 arbiter");
-        assert_eq!(options(COROSYNC), json!({"algorithm": "ffsplit", "tie_breaker": 2}));
-        assert_eq!(notes(COROSYNC), "");
-    }
-
-    #[test]
-    fn a_device_has_one_vote_fewer_than_there_are_nodes() {
-        let lms = file("device {\nmodel: net\nnet {\nalgorithm: lms\n}\n}", &[1, 2, 3]);
-        assert_eq!(summary(&lms), "node-1 1, node-2 1, node-3 1, qdevice 2 arbiter");
-    }
-
-    #[test]
-    fn ids_that_are_addresses_become_their_ranks() {
-        let text = file("auto_tie_breaker: 1\nauto_tie_breaker_node: 167772170", &[167_772_170, 167_772_161]);
-        assert_eq!(summary(&text), "node-2 1 id=2, node-1 1 id=1");
-        assert_eq!(options(&text), json!({"auto_tie_breaker": true, "auto_tie_breaker_node": [2]}));
-    }
-
-    #[test]
-    fn expected_votes_stand_in_for_a_nodelist() {
-        let text = file("expected_votes: 2\ntwo_node: 1\nwait_for_all: 0", &[]);
-        assert_eq!(summary(&text), "node-1 1, node-2 1");
-        assert_eq!(options(&text), json!({"expected_votes": 2, "two_node": true, "wait_for_all": false}));
-        assert!(notes(&text).starts_with("Line 3: there is no `nodelist`"));
-    }
-
-    #[test]
-    fn settings_outside_of_their_section_are_noted() {
-        for stray in ["two_node: 1", "totem {\ntwo_node: 1\n}", "node {\nnodeid: 3\n}"] {
-            assert!(notes(&format!("{}\n{stray}", file("", &[1, 2]))).contains("is left out"), "{stray}");
-        }
-        assert!(
-            notes(&file("", &[1]).replace("nodeid: 1", "quorum_vote: 2")).starts_with("Line 7: `quorum_vote")
-        );
-    }
-
-    #[test]
-    fn two_files_are_not_added_up() {
-        let text = format!("{}\n{}", file("two_node: 1", &[1, 2]), file("", &[3]));
-        assert_eq!((summary(&text), options(&text)), ("node-3 1 id=3".into(), json!({})));
-        assert!(notes(&text).contains("another list"));
-    }
-
-    #[test]
-    fn settings_that_are_not_modelled_are_noted_or_refused() {
-        let heuristics =
-            file("device {\nmodel: net\nheuristics {\nmode: on\nexec_ping: ping ${GW}\n}\n}", &[1, 2]);
-        assert!(notes(&heuristics).starts_with("Line 6: `mode: on` is not modelled"));
-        assert!(notes(&file("two_nodes: 1", &[1, 2])).starts_with("Line 3: `two_nodes: 1`"));
-        for broken in ["allow_downscale: 1", "two_node: yes", "two_node 1", "auto_tie_breaker_node: 9"] {
-            assert_eq!(refusal(&file(broken, &[1, 2])).path, "line 3", "{broken}");
-        }
-        assert_eq!(refusal(&file("two_node: 1\ndevice {\nmodel: net\n}", &[1, 2])).path, "line 3");
-        let ffsplit = "device {\nmodel: net\nnet {\nalgorithm: ffsplit\n}\n";
-        assert_eq!(refusal(&file(&format!("{ffsplit}}}"), &[1, 2, 3, 4])).path, "line 6");
-        assert_eq!(refusal(&file(&format!("{ffsplit}votes: 2\n}}"), &[1, 2])).path, "line 8");
-        assert_eq!(refusal(&file("", &[1, 1])).path, "line 10");
-        assert_eq!(refusal("totem {\n}\nnodelist {\nnode {\nnode {\n}\n}").path, "line 4");
-    }
-}
+mod tests;

@@ -2,11 +2,12 @@
 //!
 //! It lists only the nodes that are present, so it is read only if their votes are all that are expected.
 
+use super::facts;
 use super::import::Nodelist;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
-use crate::survive::input::lists::Lists;
-use crate::survive::input::source::{Line, lines, whole};
+use crate::survive::input::lists::{Lists, repeated};
+use crate::survive::input::source::{Line, lines, refuse_line, whole};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
@@ -20,6 +21,14 @@ const OPTIONS: [(&str, &str); 4] = [
     ("WaitForAll", "wait_for_all"),
     ("LastManStanding", "last_man_standing"),
     ("AutoTieBreaker", "auto_tie_breaker"),
+];
+
+/// The headings and field names of the output.
+#[rustfmt::skip]
+const LABELS: [&str; 19] = [
+    "Cluster information", "Name", "Config Version", "Transport", "Secure auth", "Quorum information", "Date",
+    "Quorum provider", "Nodes", "Node ID", "Ring ID", "Quorate", "Votequorum information", "Expected votes",
+    "Highest expected", "Total votes", "Quorum", "Flags", "Membership information",
 ];
 
 /// A row of the table of members.
@@ -36,18 +45,40 @@ pub(super) fn is_status(text: &str) -> bool {
     lines(text).any(|line| is_header(line.text) || field(line.text, "Expected votes").is_some())
 }
 
+/// Accounts for status output that accompanies a configuration, if both have the same votes and flags.
+pub(super) fn account_if_consistent(text: &str, configured: &Cluster, report: &mut Report) {
+    let summary = |cluster: &Cluster| {
+        let mut votes: Vec<_> = cluster.nodes.iter().map(Member::weight).collect();
+        votes.sort_unstable();
+        let flag = |name| cluster.options.get(name).and_then(Value::as_bool);
+        let implied = |name| flag("two_node").filter(|_| name == "wait_for_all");
+        (votes, OPTIONS.map(|(_, name)| flag(name).or(implied(name)) == Some(true)))
+    };
+    if read(text, &mut Report::default()).is_ok_and(|status| summary(&status) == summary(configured)) {
+        account(text, report);
+    }
+}
+
+fn account(text: &str, report: &mut Report) {
+    for line in lines(text) {
+        let label = line.text.split(':').next().unwrap_or_default();
+        let is_known = LABELS.iter().any(|known| label.split_whitespace().eq(known.split(' ')));
+        if is_known || is_header(line.text) || row(line.text).is_some() {
+            report.account(line);
+        }
+    }
+}
+
 /// Reads the cluster. A quorum device is its last node.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
+    account(text, report);
     let (mut lists, mut is_in_table) = (Lists::new(), false);
     let (mut expected, mut flags) = (None, None);
     for line in lines(text) {
         if let Some(row) = row(line.text) {
             lists.push(line, row);
         } else if is_in_table && !line.is_prompt() && line.text.starts_with(|c: char| c.is_ascii_digit()) {
-            return Err(
-                line.refuse(words!("a node's id, votes and name, as `corosync-quorumtool` prints them"))
-            );
+            return Err(line.refuse(words!("a `corosync-quorumtool` row with a node's ID, votes and name")));
         } else {
             (lists.is_open, is_in_table) = (false, is_header(line.text));
             if let Some(votes) = field(line.text, "Expected votes") {
@@ -56,37 +87,37 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
             flags = field(line.text, "Flags").map(|flags| (line, flags)).or(flags);
         }
     }
-    let mut rows = lists.last(|row| (row.id, row.votes, row.name), notes);
+    let mut rows = lists.last(|row| (row.id, row.votes, row.name), report);
     let most = System::Corosync.nodes_max();
     if let Some((line, _)) = rows.get(most) {
         return Err(line.refuse(words!("one of at most {NODES_MAX} nodes", NODES_MAX = most)));
     }
     let mut ids = BTreeSet::new();
     if let Some((line, _)) = rows.iter().find(|(_, row)| !ids.insert(row.id)) {
-        return Err(line.refuse(words!("a member that is not listed above")));
+        return Err(repeated(*line));
     }
     let (Some((line, expected)), Some((flags_line, flags))) = (expected, flags) else {
-        let expected = words!("the whole output of `corosync-quorumtool -s` or `pvecm status`");
-        return Err(whole(expected, words!("a part without `Expected votes` or `Flags`")));
+        let expected = words!("the complete output of `corosync-quorumtool -s` or `pvecm status`");
+        return Err(whole(expected, words!("output without `Expected votes` or `Flags`")));
     };
     let listed = rows.iter().fold(0_u64, |sum, (_, row)| sum.saturating_add(row.votes));
     if listed < expected {
-        return Err(line.refuse(words!(
-            "part of a status in which no node is absent (this one lists only {listed} votes; give `corosync.conf` instead)",
-            listed
-        )));
+        let found = words!("{expected} expected votes with only {listed} present", expected, listed);
+        return Err(refuse_line(
+            line.number,
+            words!("from a cluster with no absent nodes (otherwise, paste `corosync.conf`)"),
+            found,
+        ));
     }
     if let Some((line, _)) = rows.iter().find(|(_, row)| row.is_withheld) {
-        return Err(line.refuse(words!(
-            "a quorum device that votes (this one does not; give `corosync.conf` instead, and count the device as lost)"
-        )));
+        let expected = words!(
+            "a quorum device that votes (otherwise, paste `corosync.conf` and treat the device as failed)"
+        );
+        return Err(refuse_line(line.number, expected, words!("a device that casts no votes")));
     }
-    let options = options(flags_line, flags, notes)?;
+    let options = options(flags_line, flags, report)?;
     if ids.contains(&DEVICE_ID) || options.contains_key("auto_tie_breaker") {
-        notes.push(words!(
-            "Only `corosync.conf` says how ties are broken, so the defaults are assumed: the side with \
-             the lowest id wins."
-        ));
+        report.assume(&facts::TIE_BREAKER, "");
     }
     rows.sort_by_key(|(_, row)| (row.id == DEVICE_ID, row.id));
     let member = |(_, row): &(Line<'_>, Row<'_>)| {
@@ -101,13 +132,13 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     })
 }
 
-fn options(line: Line<'_>, flags: &str, notes: &mut Vec<Words>) -> Result<Map<String, Value>, Refusal> {
+fn options(line: Line<'_>, flags: &str, report: &mut Report) -> Result<Map<String, Value>, Refusal> {
     let mut options = Map::new();
     for flag in flags.split_whitespace().filter(|flag| !matches!(*flag, "Quorate" | "Qdevice")) {
         match OPTIONS.iter().find(|(known, _)| *known == flag) {
             Some((_, option)) => drop(options.insert((*option).into(), true.into())),
             None if flag == "AllowDownscale" => return Err(line.refuse_setting()),
-            None => notes.push(Line { text: flag, ..line }.not_modelled()),
+            None => report.flag(line),
         }
     }
     // The flags are those in effect, so `two_node` implies nothing here.
@@ -172,6 +203,7 @@ mod tests {
     fn the_configuration_says_more_than_the_status() {
         let both = format!("{PVECM}{COROSYNC}");
         assert_eq!(summary(&both), summary(COROSYNC));
-        assert!(notes(&both).contains("is left out"));
+        assert_eq!(notes(&both), "");
+        assert!(notes(&both.replace("Quorate Qdevice", "WaitForAll")).contains("this looks like"));
     }
 }

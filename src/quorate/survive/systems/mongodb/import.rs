@@ -1,12 +1,14 @@
 //! The output of MongoDB's `rs.conf()`: from `mongosh`, from the legacy shell, or as Extended JSON. The argument of
 //! `rs.initiate` is read too, with the members that are added and removed after it.
 
+use super::facts;
 use super::shell;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::json;
 use crate::survive::input::lists::replaces;
-use crate::survive::input::source::{Line, in_place, left_out, line_at, lines, quoted, refuse_line, whole};
+use crate::survive::input::source::{Line, in_place, line_at, lines, refuse_line, whole};
 use crate::survive::input::{Report, names};
+use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Value, json};
 use std::ops::Range;
@@ -36,8 +38,7 @@ pub(super) fn is_config(text: &str) -> bool {
 
 /// Reads the replica set.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
-    let (session, configs) = (text, configs(text));
+    let (session, configs) = (text, configs(text, report));
     let read = |range: &Range<usize>| shell::to_json(&session[range.clone()]).0;
     let last = configs.last().cloned().unwrap_or(session.find('{').unwrap_or(0)..session.len());
     let text = in_place(session, last.start, &read(&last));
@@ -47,7 +48,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     if members.iter().any(|member| member.get("stateStr").is_some()) {
         return Err(whole(
             words!("the output of `rs.conf()`"),
-            words!("that of `rs.status()`, which has no votes"),
+            words!("the output of `rs.status()`, which does not show votes"),
         ));
     }
     let most = System::MongoDb.nodes_max();
@@ -59,13 +60,15 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         ));
     }
     let differs = |range: &&Range<usize>| json::parse(&read(range), 0).ok().as_ref() != Some(&value);
-    let other = configs.iter().find(differs);
-    notes.extend(other.map(|other| replaces(line_at(session, last.start), line_at(session, other.start))));
+    if let Some(other) = configs.iter().find(differs) {
+        replaces(line_at(session, last.start), line_at(session, other.start), report);
+    }
+    report.account_span(session, last.clone());
     let mut set = Vec::new();
     for (index, member) in members.iter().enumerate() {
-        set.push((Listed { text: &text, members, index }.member(notes)?, member.clone()));
+        set.push((Listed { text: &text, members, index }.member(report)?, member.clone()));
     }
-    change(&mut set, session, last.end, notes)?;
+    change(&mut set, session, last.end, report)?;
     let (mut nodes, members): (Vec<Member>, Vec<Value>) = set.into_iter().unzip();
     names::assign(&mut nodes, |index| format!("mongo-{}", index + 1));
     let settings = &config["settings"];
@@ -83,16 +86,16 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         ),
     ] {
         if let Some(at) = places(&text, key).next().filter(|_| is_set) {
-            notes.push(Line { number: line_at(&text, at), text: key }.not_modelled());
+            report.not_modelled(Line { number: line_at(&text, at), text: key }, &UNUSED, key);
         }
     }
     let mut cluster = Cluster::new(System::MongoDb, nodes);
-    place(&mut cluster, &members, notes);
+    place(&mut cluster, &members, report);
     Ok(cluster)
 }
 
 /// Where a session has the configurations of a set, among other objects; failing those, its `rs.status()`.
-fn configs(text: &str) -> Vec<Range<usize>> {
+fn configs(text: &str, report: &mut Report) -> Vec<Range<usize>> {
     let (mut found, mut end) = (Vec::new(), 0);
     while let Some(start) = text[end..].find(['{', '[']).map(|at| end + at) {
         // The brackets of a prompt open no list.
@@ -101,6 +104,9 @@ fn configs(text: &str) -> Vec<Range<usize>> {
         let value = &text[start..end];
         if is_config(value) && (is_list.is_some() || places(value, "members").next().is_some()) {
             found.push(start..end);
+            report.account_span(text, start..end);
+        } else if is_success(value) {
+            report.account_span(text, start..end);
         }
     }
     let is_status = |range: &Range<usize>| places(&text[range.clone()], "stateStr").next().is_some();
@@ -110,15 +116,21 @@ fn configs(text: &str) -> Vec<Range<usize>> {
     found
 }
 
+/// Whether a value is a reply that only confirms a command.
+fn is_success(value: &str) -> bool {
+    !value.contains("defaultWriteConcern")
+        && json::parse(&shell::to_json(value).0, 0).is_ok_and(|reply| number(&reply["ok"]) == Some(1.0))
+}
+
 /// Follows the calls of `rs.add`, `rs.addArb` and `rs.remove` after the offset `from`. Other changes are noted.
 fn change(
     set: &mut Vec<(Member, Value)>,
     text: &str,
     from: usize,
-    notes: &mut Vec<Words>,
+    report: &mut Report,
 ) -> Result<(), Refusal> {
     let (first, mut calls) = (line_at(text, from), 0);
-    let (mut followed, mut others, mut offset) = (Vec::new(), Vec::new(), from);
+    let mut offset = from;
     for line in lines(&text[from..]) {
         let start = offset + text[offset..].find(line.text).unwrap_or(0);
         offset = start + line.text.len();
@@ -133,20 +145,15 @@ fn change(
             let Some(name) = name else { continue };
             let argument = start + at + name.len() + "rs.(".len();
             calls += 1;
-            match calls <= CHANGES_MAX && call(set, name, text, argument, notes)? {
-                true => followed.push(line.number),
+            match calls <= CHANGES_MAX && call(set, name, text, argument, report)? {
+                true => report.assume(&facts::CHANGES_SUCCEEDED, ""),
                 false => is_other = true,
             }
         }
-        others.extend(is_other.then_some(line));
+        if is_other {
+            report.flag(line);
+        }
     }
-    if let Some(line) = followed.first() {
-        notes.push(words!(
-            "Line {line}: from here on, members are added or removed; each call is taken to have succeeded.",
-            line
-        ));
-    }
-    notes.extend(left_out(others));
     Ok(())
 }
 
@@ -156,7 +163,7 @@ fn call(
     name: &str,
     text: &str,
     at: usize,
-    notes: &mut Vec<Words>,
+    report: &mut Report,
 ) -> Result<bool, Refusal> {
     let (argument, length) = shell::to_json(&text[at..]);
     let Ok(mut member) = json::parse(&argument, 0) else { return Ok(false) };
@@ -176,10 +183,11 @@ fn call(
                 members: std::slice::from_ref(&member),
                 index: 0,
             };
-            set.push((listed.member(notes)?, member));
+            set.push((listed.member(report)?, member));
         }
         _ => return Ok(false),
     }
+    report.account_span(text, at..at + length);
     Ok(true)
 }
 
@@ -191,9 +199,9 @@ struct Listed<'a> {
 }
 
 impl Listed<'_> {
-    fn member(&self, notes: &mut Vec<Words>) -> Result<Member, Refusal> {
+    fn member(&self, report: &mut Report) -> Result<Member, Refusal> {
         let host = &self.members[self.index]["host"];
-        let refuse = || json::refuse(format!("members[{}].host", self.index), words!("a text"), host);
+        let refuse = || json::refuse(format!("members[{}].host", self.index), words!("a string"), host);
         let mut node = Member::new(host.as_str().ok_or_else(refuse)?);
         let is_vote = |votes: &f64| [0.0, 1.0].contains(votes);
         let votes = self.field("votes", |value| number(value).filter(is_vote), || words!("0 or 1"))?;
@@ -210,15 +218,13 @@ impl Listed<'_> {
             if self.field(key, number, || words!("a number"))?.is_some_and(|delay| delay > 0.0) {
                 is_delayed = true;
                 if !node.learner {
-                    notes.push(words!(
-                        "Line {line}: this member votes and is delayed; a majority write that needs it waits for the delay, which is not modelled.",
-                        line = self.line(key)
-                    ));
+                    // A majority write that needs this member waits for the delay.
+                    report.not_modelled(Line { number: self.line(key), text: key }, &UNUSED, key);
                 }
             }
         }
         if self.flag("newlyAdded")? {
-            notes.push(Line { number: self.line("newlyAdded"), text: "newlyAdded" }.not_modelled());
+            report.not_modelled(Line { number: self.line("newlyAdded"), text: "" }, &UNUSED, "newlyAdded");
         }
         let keys = self.members[self.index].as_object().into_iter().flat_map(|member| member.keys());
         let unknown: Vec<_> = keys.filter(|key| !FIELDS.contains(&key.as_str())).collect();
@@ -227,10 +233,10 @@ impl Listed<'_> {
             return Err(refuse_line(
                 self.line("host"),
                 expected,
-                words!("one with {count}", count = unknown.len()),
+                words!("a member with {count}", count = unknown.len()),
             ));
         }
-        notes.extend(unknown.iter().filter_map(|key| left_out([Line { number: self.line(key), text: key }])));
+        unknown.iter().for_each(|key| report.flag(Line { number: self.line(key), text: key }));
         // None of these can be primary, whatever its priority: old versions print 1 for an arbiter.
         let is_passive = self.flag("hidden")? || node.arbiter || node.learner || is_delayed;
         node.priority = if is_passive { 0.0 } else { priority.unwrap_or(1.0) };
@@ -249,10 +255,8 @@ impl Listed<'_> {
         kind: fn() -> Words,
     ) -> Result<Option<T>, Refusal> {
         let Some(value) = self.members[self.index].get(key) else { return Ok(None) };
-        let expected = || words!("`{key}` with {kind}", key, kind = kind());
-        read(value)
-            .map(Some)
-            .ok_or_else(|| refuse_line(self.line(key), expected(), quoted(&value.to_string())))
+        let expected = || words!("`{key}` set to {kind}", key, kind = kind());
+        read(value).map(Some).ok_or_else(|| refuse_line(self.line(key), expected(), json::shown(value)))
     }
 
     /// The line of one of this member's fields.
@@ -279,7 +283,7 @@ fn number(value: &Value) -> Option<f64> {
 }
 
 /// Takes the sites from the best tag that tells members apart, or else from the best that there is.
-fn place(cluster: &mut Cluster, members: &[Value], notes: &mut Vec<Words>) {
+fn place(cluster: &mut Cluster, members: &[Value], report: &mut Report) {
     let candidates: Vec<Vec<_>> =
         SITE_TAGS.iter().map(|wanted| members.iter().map(|member| tag(member, wanted)).collect()).collect();
     let differs = |tags: &&Vec<Option<(&str, &str)>>| {
@@ -293,7 +297,7 @@ fn place(cluster: &mut Cluster, members: &[Value], notes: &mut Vec<Words>) {
     for (node, tag) in cluster.nodes.iter_mut().zip(tags) {
         let Some((key, site)) = *tag else { continue };
         if seen.is_empty() {
-            notes.push(words!("The sites are taken from the tag {tag}.", tag = quoted(key)));
+            report.assume(&facts::SITE_TAG, key);
         }
         if !seen.contains(&site) {
             seen.push(site);
@@ -316,84 +320,4 @@ pub(super) fn is_object(head: &str, keys: &[String]) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use crate::survive::import::tests::{MONGO, notes, refusal, summary};
-
-    #[test]
-    fn both_shells_and_extended_json_give_the_same_members() {
-        for text in MONGO {
-            assert_eq!(
-                summary(text),
-                "db-1 1 priority=2.5 at east, db-2 1 priority=0 at west, mongo-3 1 arbiter priority=0, backup learner priority=0 at west"
-            );
-            assert_eq!(notes(text), "The sites are taken from the tag `dc`.");
-        }
-    }
-
-    #[test]
-    fn other_wrappings_of_the_members() {
-        for text in [
-            "rs.initiate({_id: 'rs', members: [{_id: 0, host: 'a:1'}]})",
-            "{ config: { members: [ { host: 'a:1', tags: [Object] } ] }, ok: 1 }",
-            "rs0> rs.conf().members\n[\n  { host: 'a:1', arbiterOnly: false }\n]",
-            "> rs.add('a')\n{ ok: 1 }\n> rs.conf()\n{ members: [ { host: \x1b[32m'a:1'\x1b[39m } ] }\n> rs.conf()",
-        ] {
-            assert_eq!(summary(text), "a 1", "{text}");
-        }
-    }
-
-    #[test]
-    fn a_session_that_builds_the_set() {
-        let start = "rs.initiate({_id: 'rs', members: [\n{host: 'a'},\n{host: 'b', arbiterOnly: true}\n]})\n";
-        assert_eq!(summary(start), "a 1, b 1 arbiter priority=0");
-        let text = format!(
-            "{start}rs.remove('b:27017'); rs.add('c')\n{{ ok: 1 }}\n// rs.add('x')\nrs.addArb(\"d\")\nrs.add({{\nhost: 'e', votes: 0}})"
-        );
-        assert_eq!(summary(&text), "a 1, c 1, d 1 arbiter priority=0, e learner priority=0");
-        assert!(notes(&text).starts_with("Line 5: from here on"));
-        for other in ["rs.add(host)", "rs.remove('z')", "cfg.members[0].votes = 0", "rs.reconfig(cfg)"] {
-            assert!(notes(&format!("{start}{other}")).starts_with("Line 5: `"), "{other}");
-        }
-        let later =
-            format!("{start}{{members: [{{host: 'z'}}]}}\n{{members: [{{name: 'z', stateStr: 'PRIMARY'}}]}}");
-        assert_eq!(summary(&later), "z 1");
-        assert!(notes(&later).starts_with("Line 5: another list"));
-    }
-
-    #[test]
-    fn a_delayed_voter_and_custom_write_concerns_are_noted() {
-        let text = "{members: [{host: 'a', slaveDelay: 0},\n{host: 'b', slaveDelay: NumberLong(60)}],\n\
-                    settings: {getLastErrorModes: {two: {dc: 2}}}}";
-        assert!(notes(text).starts_with("Line 2: this member votes and is delayed"));
-        assert!(notes(text).contains("Line 3: `getLastErrorModes` is not modelled"));
-    }
-
-    #[test]
-    fn a_misspelt_field_is_noted() {
-        assert!(
-            notes("{members: [{host: 'a'},\n{host: 'b', vote: 0}]}")
-                .starts_with("Line 2: `vote` is left out")
-        );
-        assert_eq!(
-            notes("{members: [{host: 'b', _comment: 'x',\nvote: 0}]}"),
-            "Line 1: `_comment` is left out of the answer. Line 2: `vote` is left out of the answer."
-        );
-        let fields = (0..=super::UNKNOWN_MAX).map(|key| format!(", k{key}: 0")).collect::<Vec<_>>().concat();
-        assert_eq!(refusal(&format!("{{members: [\n{{host: 'a'{fields}}}]}}")).path, "line 2");
-    }
-
-    #[test]
-    fn mistakes_are_refused_with_their_line() {
-        for rest in
-            ["{host: 'b', votes: 2}]}", "{host: 'b', priority: -1}]}", "...]}", "{host: 'b}]}", "{host: 'b'"]
-        {
-            assert_eq!(
-                refusal(&format!("> rs.conf()\n{{members: [{{host: 'a', votes: 1}},\n{rest}")).path,
-                "line 3"
-            );
-        }
-        assert!(
-            refusal("{members: [{name: 'a:1', stateStr: 'PRIMARY'}]}").to_string().contains("rs.status()")
-        );
-    }
-}
+mod tests;

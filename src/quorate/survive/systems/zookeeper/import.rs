@@ -2,10 +2,12 @@
 //!
 //! Groups and weights are read as by `QuorumHierarchical.parse`.
 
-use crate::scenario::{Refusal, Words, words};
+use super::facts;
+use crate::scenario::{Refusal, words};
 use crate::survive::input::lists::Lists;
-use crate::survive::input::source::{Line, left_out, lines, quoted};
+use crate::survive::input::source::{Line, lines, quoted};
 use crate::survive::input::{Report, names};
+use crate::survive::model::facts::{LAST_LIST, UNUSED};
 use crate::survive::model::{Cluster, Member, System};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -66,12 +68,8 @@ pub(super) fn is_config(text: &str) -> bool {
 
 /// Reads the ensemble.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let notes = &mut report.notes;
-    let properties = last_file(properties(text), notes);
-    notes.extend(left_out(
-        properties.iter().filter(|property| property.is_stray()).map(|property| property.line),
-    ));
-    let servers = numbered(&properties, "server.", notes)?;
+    let properties = last_file(properties(text, report), report);
+    let servers = numbered(&properties, "server.", report)?;
     let mut nodes = BTreeMap::new();
     for (&id, property) in &servers {
         nodes.insert(id, server(property)?);
@@ -80,33 +78,42 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         match key.as_str() {
             "oraclePath" if !value.is_empty() => return Err(line.refuse_setting()),
             "dynamicConfigFile" if nodes.is_empty() => {
-                return Err(line.refuse(words!("the `server.N` lines of the file that it names")));
+                return Err(
+                    line.refuse(words!("accompanied by the dynamic configuration file that it names"))
+                );
             }
-            "dynamicConfigFile" => notes.push(words!(
-                "Line {line}: ZooKeeper takes its servers from the dynamic file, which may differ from those listed here.",
-                line = line.number
-            )),
-            "peerType" if value == "observer" && !nodes.values().any(|node| node.learner) => notes.push(words!(
-                "Line {line}: `peerType` is left out, as no `server.N` line ends in `:observer`.",
-                line = line.number
-            )),
-            "readonlymode.enabled" if value == "true" => notes.push(line.not_modelled()),
+            "dynamicConfigFile" => {
+                // ZooKeeper writes each server's role when it generates the dynamic file.
+                let is_dynamic = |server: &&Property<'_>| {
+                    report.separates(*line, server.line)
+                        || [":participant", ":observer"].iter().any(|role| server.value.contains(role))
+                };
+                if !servers.values().all(is_dynamic) {
+                    report.assume(&facts::DYNAMIC_CONFIG, "");
+                }
+            }
+            "peerType" if value == "observer" && !nodes.values().any(|node| node.learner) => {
+                report.not_modelled(*line, &UNUSED, key);
+            }
+            "readonlymode.enabled" if value == "true" => report.assume(&facts::READ_ONLY_MODE, ""),
             _ => {}
         }
     }
     if nodes.is_empty() {
-        notes.push(words!("The file has no `server.N` lines, so it describes a standalone server."));
+        report.assume(&facts::STANDALONE, "");
         nodes.insert(1, Member::new(""));
     }
     let (groups, weights) =
-        (numbered(&properties, "group.", notes)?, numbered(&properties, "weight.", notes)?);
+        (numbered(&properties, "group.", report)?, numbered(&properties, "weight.", report)?);
     weigh(&mut nodes, &groups, &weights)?;
     if !(groups.is_empty() && weights.is_empty())
         && let Some((_, alone)) = servers
             .iter()
             .find(|(id, _)| nodes.get(id).is_some_and(|node| !node.learner && node.group.is_none()))
     {
-        return Err(alone.line.refuse(words!("a server in a `group.N`, as the file has groups or weights")));
+        return Err(alone.line.refuse(words!(
+            "a server that belongs to a `group.N`, because the file uses groups or weights"
+        )));
     }
     let (ids, mut nodes): (Vec<u64>, Vec<Member>) = nodes.into_iter().unzip();
     // Some installers make a server's id from its address.
@@ -119,12 +126,13 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
 
 /// The properties without the ensembles of all files but the last. A file ends at a prompt, or where one of the keys
 /// that each file has is repeated.
-fn last_file<'a>(mut properties: Vec<Property<'a>>, notes: &mut Vec<Words>) -> Vec<Property<'a>> {
+fn last_file<'a>(mut properties: Vec<Property<'a>>, report: &mut Report) -> Vec<Property<'a>> {
     let (mut lists, mut seen) = (Lists::new(), BTreeSet::new());
-    let (mut start, mut chosen) = (0, 0);
+    let (mut start, mut chosen, mut file) = (0, 0, 0);
     for property in &properties {
         let is_usual = matches!(property.key.as_str(), "tickTime" | "dataDir" | "version" | "ZOO_SERVERS");
-        if property.line.is_prompt() || is_usual && seen.contains(&property.key) {
+        let previous = std::mem::replace(&mut file, report.file_of(property.line));
+        if previous != file || property.line.is_prompt() || is_usual && seen.contains(&property.key) {
             (lists.is_open, start) = (false, property.line.number);
             seen.clear();
         }
@@ -135,7 +143,7 @@ fn last_file<'a>(mut properties: Vec<Property<'a>>, notes: &mut Vec<Words>) -> V
             lists.push(property.line, (&property.key, server));
         }
     }
-    lists.last(Clone::clone, notes);
+    lists.last(Clone::clone, report);
     // Groups may have been shown by a command of their own, before the only list.
     let is_replaced = properties.iter().any(|old| old.key.starts_with("server.") && old.line.number < chosen);
     properties.retain(|property| !(is_replaced && property.is_numbered() && property.line.number < chosen));
@@ -184,7 +192,7 @@ fn weigh(
             if node.learner {
                 // An observer's weight counts towards its group's, though it never votes.
                 if weights.get(&id).is_none_or(|weight| weight.value.parse() != Ok(0)) {
-                    return Err(line.refuse(words!("a group whose observers have the weight 0")));
+                    return Err(line.refuse(words!("a group whose observers have weight 0")));
                 }
             } else if node.group.replace(group).is_some() {
                 return Err(line.refuse(words!("a group of servers that are in no other group")));
@@ -198,7 +206,7 @@ fn weigh(
 fn numbered<'a>(
     properties: &'a [Property<'a>],
     prefix: &str,
-    notes: &mut Vec<Words>,
+    report: &mut Report,
 ) -> Result<Numbered<'a>, Refusal> {
     let mut found = Numbered::new();
     for property in properties {
@@ -206,8 +214,9 @@ fn numbered<'a>(
             && let Some(earlier) = found.insert(property.line.whole_number(number)?, property)
             && earlier.value != property.value
         {
-            notes.push(words!(
-                "Line {line}: {key} is set again, and replaces line {earlier}.",
+            report.assume(&LAST_LIST, "");
+            report.notes.push(words!(
+                "Line {line}: {key} is set again, which overrides line {earlier}.",
                 line = property.line.number,
                 key = quoted(&property.key),
                 earlier = earlier.line.number
@@ -217,11 +226,12 @@ fn numbered<'a>(
     Ok(found)
 }
 
-fn properties(text: &str) -> Vec<Property<'_>> {
+fn properties<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
     let is_continued = |text: &str| (text.len() - text.trim_end_matches('\\').len()) % 2 == 1;
     let (mut lines, mut properties) = (lines(text).peekable(), Vec::new());
     while let Some(line) = lines.next() {
-        if is_comment(line.text) {
+        if is_comment(line.text) || is_client_log(line.text) {
+            report.account(line);
             continue;
         }
         let (mut joined, mut last) = (line.text.to_owned(), line);
@@ -229,12 +239,21 @@ fn properties(text: &str) -> Vec<Property<'_>> {
             joined.pop();
             let Some(next) = lines.next_if(|next| next.number == last.number + 1) else { break };
             joined.push_str(next.text);
+            report.account(next);
             last = next;
         }
         // A command that names servers may have failed, or changed only some.
         for piece in if joined.contains("reconfig -") { vec![joined.as_str()] } else { pieces(&joined) } {
             let (key, value) = split(piece);
-            properties.push(Property { line, key: unescaped(key), value: unescaped(value) });
+            let property = Property { line, key: unescaped(key), value: unescaped(value) };
+            // ZooKeeper accepts any other key, and none of them changes the quorum.
+            let is_ordinary = piece[key.len()..].trim_start().starts_with('=');
+            if property.is_stray() {
+                report.flag(line);
+            } else if property.is_numbered() || is_ordinary {
+                report.account(line);
+            }
+            properties.push(property);
         }
     }
     properties
@@ -242,6 +261,12 @@ fn properties(text: &str) -> Vec<Property<'_>> {
 
 fn is_comment(line: &str) -> bool {
     line.starts_with(['#', '!'])
+}
+
+/// Whether `zkCli.sh` prints this line while it connects.
+fn is_client_log(line: &str) -> bool {
+    let starts = ["Connecting to ", "Welcome to ZooKeeper", "JLine support", "WATCHER::", "WatchedEvent "];
+    starts.iter().any(|start| line.starts_with(start)) || line.contains("[myid:") && !line.contains("server.")
 }
 
 fn uncommented(text: &str) -> &str {
@@ -296,90 +321,4 @@ fn unescaped(text: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use crate::survive::import::tests::{ZOO, notes, refusal, summary};
-
-    #[test]
-    fn groups_weights_and_observers() {
-        assert_eq!(
-            summary(ZOO),
-            "zk-a 2 group=1, zk-b 1 group=1, server.3 1 group=2, zk-d 1 group=3, server.5 learner"
-        );
-        assert_eq!(notes(ZOO), "");
-    }
-
-    #[test]
-    fn the_output_of_config() {
-        let text = "[zk: localhost:2181(CONNECTED) 0] config\nserver.10=b:2888:3888:participant;0.0.0.0:2181\n\
-                    server.2=0.0.0.0:2888:3888:participant;0.0.0.0:2181\nversion=100000000\n";
-        assert_eq!(summary(text), "server.2 1, b 1");
-    }
-
-    #[test]
-    fn the_syntax_of_java_properties() {
-        let text =
-            "! old\nserver.1 : a\\:2888\\:3888\nserver.2 \\u0062:2888:\\\n   3888:OBSERVER\n#server.3=c:1:2";
-        assert_eq!(summary(text), "a 1, b learner");
-    }
-
-    #[test]
-    fn all_servers_on_one_line() {
-        let servers = "server.1=a:1:2;3 server.2=b:1:2:observer;3";
-        for text in [
-            servers.into(),
-            servers.replace(";3", ""),
-            servers.replace(' ', ","),
-            format!("  ZOO_SERVERS: {servers} # both"),
-            format!("- ZOO_SERVERS={servers}\n- ZOO_SERVERS={servers}"),
-            format!("export ZOO_SERVERS=\"{servers}\""),
-        ] {
-            assert_eq!((summary(&text), notes(&text)), ("a 1, b learner".into(), String::new()), "{text}");
-        }
-    }
-
-    #[test]
-    fn what_looks_like_a_server_and_is_not_read_is_noted() {
-        for stray in [
-            "Server.2=b:1:2",
-            "server2=b:1:2",
-            "2=b:2888:3888",
-            "server.2=b:1:2;3 c:1:2",
-            "reconfig -remove 1",
-        ] {
-            assert!(notes(&format!("server.1=a:1:2\n{stray}")).starts_with("Line 2: `"), "{stray}");
-        }
-    }
-
-    #[test]
-    fn two_files_are_not_added_up() {
-        for start in ["tickTime=1", "$ cat zoo.cfg", "bash-5.1$ cat a", "/ # cat a", "PS C:\\zk> type a"] {
-            let text = format!("{start}\nserver.1=a:1:2\nserver.2=b:1:2\n{start}\nserver.3=c:1:2");
-            assert_eq!(summary(&text), "c 1");
-            assert!(notes(&text).starts_with("Line 5: another list"));
-        }
-    }
-
-    #[test]
-    fn what_is_assumed_is_noted() {
-        assert!(notes("tickTime=2000").contains("standalone"));
-        assert!(notes("server.1=a:1:2\nserver.1=b:1:2").starts_with("Line 2: `server.1` is set again"));
-    }
-
-    #[test]
-    fn mistakes_and_unmodelled_settings_are_refused_with_their_line() {
-        for (rest, line) in [
-            ("oraclePath=/x", 2),
-            ("server.2=b", 2),
-            ("server.2=b:1:2:obsever", 2),
-            ("server.x=b:1:2", 2),
-            ("weight.1=2", 1),
-            ("group.1=1:2", 2),
-            ("group.1=1\ngroup.2=1", 3),
-            ("group.1=1\nweight.1=-1", 3),
-            ("server.2=b:1:2:observer\ngroup.1=1:2", 3),
-        ] {
-            assert_eq!(refusal(&format!("server.1=a:1:2\n{rest}")).path, format!("line {line}"), "{rest}");
-        }
-        assert_eq!(refusal("tickTime=1\ndynamicConfigFile=/zoo.cfg.dynamic").path, "line 2");
-    }
-}
+mod tests;

@@ -1,0 +1,77 @@
+//! Recognises Helm values, Kubernetes manifests and Compose files. They describe how to start a cluster, but usually
+//! not its members or their roles.
+
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::input::source::{lines, whole};
+use crate::survive::model::System;
+
+/// Keys that are typical of Helm charts.
+#[rustfmt::skip]
+const HELM_KEYS: [&str; 12] = [
+    "replicaCount", "fullnameOverride", "nameOverride", "architecture", "persistence", "persistentVolume",
+    "pullPolicy", "repository", "storageClass", "podAntiAffinityPreset", "global", "resources",
+];
+
+/// Products that run a supported database with their own failover mechanism, each with a word that identifies it.
+const UNSUPPORTED: [(&str, &str); 5] = [
+    ("cnpg", "CloudNativePG"),
+    ("cloudnative-pg", "CloudNativePG"),
+    ("repmgr", "repmgr"),
+    ("kind: rediscluster", "Redis Cluster"),
+    ("kind: innodbcluster", "MySQL Group Replication"),
+];
+
+/// What kind of deployment file a text is, if it is one.
+pub(super) fn kind(text: &str) -> Option<Words> {
+    let keys: Vec<_> = lines(text).filter_map(|line| Some(line.text.split_once(':')?.0)).collect();
+    let has = |key: &str| keys.contains(&key);
+    if has("apiVersion") && has("kind") || has("\"apiVersion\"") && has("\"kind\"") {
+        Some(words!("a Kubernetes manifest"))
+    } else if has("services") && (has("image") || has("build") || has("environment")) {
+        Some(words!("a Compose file"))
+    } else {
+        (HELM_KEYS.into_iter().any(has) || has("replicas") && has("enabled"))
+            .then(|| words!("a Helm values file"))
+    }
+}
+
+/// The lines outside top-level YAML entries, such as command output that was pasted with the file.
+pub(super) fn remainder(text: &str) -> String {
+    let mut is_in_entry = false;
+    let is_outside = |line: &&str| {
+        if !line.starts_with([' ', '-', '#', '\n']) {
+            is_in_entry = line.starts_with(char::is_lowercase)
+                && line.split_whitespace().next().is_some_and(|key| key.ends_with(':'));
+        }
+        !is_in_entry
+    };
+    text.split_inclusive('\n').filter(is_outside).collect()
+}
+
+/// If a text is a deployment file, returns an error that says what to provide instead.
+pub(super) fn refusal(text: &str) -> Option<Refusal> {
+    let (kind, lower) = (kind(text)?, text.to_lowercase());
+    if let Some((_, name)) = UNSUPPORTED.iter().find(|(word, _)| lower.contains(word)) {
+        let found = words!("{kind} for {name}, whose failover mechanism Quorate does not model", kind, name);
+        return Some(whole(words!("the configuration of a supported system"), found));
+    }
+    let is_named =
+        |system: &&System| system.descriptor().deployment.keywords.iter().any(|word| lower.contains(word));
+    // A file may deploy several systems, such as a database and its store.
+    let advice = System::ALL.iter().rev().filter(is_named).map(|system| {
+        let (name, id) = (system.name(), system.profile().id);
+        let commands = system
+            .descriptor()
+            .deployment
+            .commands
+            .iter()
+            .map(|command| Words::each(|_| format!("`{command}`")));
+        match commands.reduce(|first, second| words!("{first} and {second}", first, second)) {
+            Some(commands) => words!("the output of {commands} (for {name})", commands, name),
+            None => words!("a cluster file with `system` set to `{id}` (for {name})", id, name),
+        }
+    });
+    let expected = advice.reduce(|first, second| words!("{first}, or {second}", first, second));
+    let found = words!("{kind}, which does not show the state of the running cluster", kind);
+    Some(whole(expected.unwrap_or_else(super::supported), found))
+}

@@ -1,0 +1,76 @@
+//! Combines files into the single text that an importer reads, and maps its line numbers back to the files.
+
+use super::{prefixes, source, wraps};
+use crate::model::Lang;
+use crate::scenario::{Found, Refusal, Words};
+
+/// The cleaned text of one or more files.
+#[derive(Default)]
+pub(in crate::survive) struct Files {
+    pub text: String,
+    /// The numbers of the lines that may continue a wrapped line.
+    pub continuations: Vec<usize>,
+    /// The first line of each file but the first, including files that `grep` names.
+    pub starts: Vec<usize>,
+    /// Each file's name, and the number of lines before it.
+    names: Vec<(String, usize)>,
+}
+
+impl Files {
+    /// Combines pairs of a name and a text.
+    pub fn new(files: &[(&str, &str)]) -> Self {
+        let (mut all, mut before) = (Self::default(), 0);
+        for (name, text) in files {
+            let plain = source::plain(text);
+            let (lines, starts) = prefixes::strip(&plain);
+            all.continuations.extend(wraps::continuations(&lines).iter().map(|index| before + index + 1));
+            all.starts
+                .extend([0].iter().chain(&starts).map(|index| before + index + 1).filter(|line| *line > 1));
+            all.names.push((name.replace(|c: char| c.is_control() || source::is_invisible(c), ""), before));
+            before += lines.len();
+            all.text.extend(lines.iter().flat_map(|line| [line, "\n"]));
+        }
+        all.starts.sort_unstable();
+        all.starts.dedup();
+        all
+    }
+
+    /// Rewrites each "line N" in a message to name the file and its own line, if there are several files.
+    pub fn locate(&self, message: &Words) -> Words {
+        Words::each(|lang| self.locate_in(message.get(lang), lang))
+    }
+
+    pub fn locate_refusal(&self, mut refusal: Refusal) -> Refusal {
+        if let Found::Value(found) = &mut refusal.found {
+            *found = self.locate(found);
+        }
+        Refusal {
+            path: self.locate_in(&refusal.path, Lang::En),
+            expected: self.locate(&refusal.expected),
+            ..refusal
+        }
+    }
+
+    fn locate_in(&self, mut rest: &str, lang: Lang) -> String {
+        let mut out = String::new();
+        while let Some(at) = rest.find(|c: char| c.is_ascii_digit()).filter(|_| self.names.len() > 1) {
+            let end = at + rest[at..].bytes().take_while(u8::is_ascii_digit).count();
+            let (start, number) = (&rest[..at], rest[at..end].parse().unwrap_or(0));
+            let file = self.names.iter().rfind(|(_, before)| *before < number);
+            let located = file.and_then(|(name, before)| {
+                let line = number - before;
+                if lang == Lang::En {
+                    (start.ends_with("Line ") || start.ends_with("line "))
+                        .then(|| format!("{start}{line} of {name}"))
+                } else {
+                    let start = start.strip_suffix("第 ").filter(|_| rest[end..].starts_with(" 行"))?;
+                    let space = if start.ends_with(char::is_alphabetic) { " " } else { "" };
+                    Some(format!("{start}{space}{name} 第 {line}"))
+                }
+            });
+            out.push_str(located.as_deref().unwrap_or(&rest[..end]));
+            rest = &rest[end..];
+        }
+        out + rest
+    }
+}

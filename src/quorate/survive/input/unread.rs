@@ -1,0 +1,139 @@
+//! Reports the lines that no importer accounted for. They are never quoted, because they may contain passwords.
+
+use super::Report;
+use super::source::{Line, lines};
+use crate::scenario::{Words, words};
+use crate::survive::model::facts::{CHANGE, OTHER_SYSTEM, UNREAD};
+
+/// The maximum number of line ranges that are reported separately.
+const RANGES_MAX: usize = 20;
+
+/// Longer runs of lines that start with `#` are comments, not commands at a root prompt.
+const ROOT_COMMANDS_MAX: usize = 3;
+
+/// What an unread line appears to be.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::survive) enum Kind {
+    Text,
+    Configuration,
+    /// Input for the system with this name.
+    System(&'static str),
+    /// A command or setting that changes the cluster.
+    Change(&'static str),
+}
+
+/// Adds notes and assumptions for the unread lines, and returns their number. `changes` comes from the system's
+/// descriptor, and `classify` handles the lines that match none of them.
+pub(in crate::survive) fn report(
+    text: &str,
+    changes: &[&'static str],
+    classify: &dyn Fn(Line<'_>) -> Kind,
+    report: &mut Report,
+) -> usize {
+    let all: Vec<_> = lines(text).collect();
+    let mut kinds = Vec::new();
+    for block in all.chunk_by(|a, b| a.text.starts_with('#') && b.text.starts_with('#')) {
+        for &line in block {
+            let may_be_command = !line.text.starts_with('#')
+                || block.len() <= ROOT_COMMANDS_MAX
+                    && line.text.strip_prefix("# ").is_some_and(|rest| !rest.starts_with(char::is_uppercase));
+            if report.is_flagged(line) {
+                kinds.push((line, Some(Kind::Configuration)));
+            } else if report.is_accounted(line) {
+                kinds.push((line, None));
+            } else if let Some(change) = change(line.text, changes).filter(|_| may_be_command) {
+                kinds.push((line, Some(Kind::Change(change))));
+            } else if !is_decoration(line) {
+                kinds.push((line, Some(classify(line))));
+            }
+        }
+    }
+    let ranges: Vec<_> = kinds
+        .chunk_by(|a, b| a.1 == b.1 && !report.separates(a.0, b.0))
+        .filter_map(|range| Some((range[0].0.number, range.last()?.0.number, range[0].1?)))
+        .collect();
+    for (index, &(first, last, kind)) in ranges.iter().enumerate() {
+        match kind {
+            Kind::Text => {}
+            Kind::Configuration => report.assume(&UNREAD, ""),
+            Kind::System(name) => report.assume(&OTHER_SYSTEM, name),
+            Kind::Change(name) => report.assume(&CHANGE, name),
+        }
+        report.notes.extend((index < RANGES_MAX).then(|| note(place(first, last), kind)));
+    }
+    if let (Some(next), Some(last)) = (ranges.get(RANGES_MAX), ranges.last()) {
+        let place = place(next.0, last.1);
+        report.notes.push(words!("{place}: more text in this range was not used.", place));
+    }
+    kinds.iter().filter(|(_, kind)| kind.is_some()).count()
+}
+
+fn place(line: usize, last: usize) -> Words {
+    if line == last { words!("Line {line}", line) } else { words!("Line {line} to line {last}", line, last) }
+}
+
+fn note(place: Words, kind: Kind) -> Words {
+    match kind {
+        Kind::Text => words!("{place}: this text was not used.", place),
+        Kind::Configuration => {
+            words!("{place}: this looks like configuration or a member list, but it was not used.", place)
+        }
+        Kind::System(name) => {
+            words!("{place}: this appears to describe {name}, so it was not used.", place, name)
+        }
+        Kind::Change(name) => {
+            words!("{place}: “{name}” may have changed the cluster, but it was not used.", place, name)
+        }
+    }
+}
+
+fn change(text: &str, changes: &[&'static str]) -> Option<&'static str> {
+    let lower = text.to_lowercase();
+    let words: Vec<&str> =
+        lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let spaced = format!(" {} ", words.join(" "));
+    changes.iter().copied().find(|change| spaced.contains(&format!(" {change} ")))
+}
+
+/// Whether a line is a comment, a prompt, a code fence or a table border.
+fn is_decoration(line: Line<'_>) -> bool {
+    let text = line.text;
+    // A quoted setting or row looks like a prompt.
+    if let Some(rest) = text.strip_prefix("> ") {
+        return rest.ends_with([')', ';']) || is_prose(rest);
+    }
+    // Database shells have prompts such as `mysql>`, `postgres=#` and `rs0 [direct: primary] test>`.
+    let is_shell = [">", "=#"].iter().filter_map(|end| text.split_once(end)).any(|(name, rest)| {
+        (rest.is_empty() || rest.starts_with([' ', '\t']))
+            && !name.contains(['=', '<'])
+            && (!name.contains(char::is_whitespace)
+                || name.contains('[') && name.split_whitespace().count() <= 5)
+    });
+    is_shell
+        || line.is_prompt() && text.split_once('@').is_none_or(|(id, _)| id.parse::<u64>().is_err())
+        || ["#", "//", "```", "~~~"].iter().any(|start| text.starts_with(start))
+        || !text.contains(char::is_alphanumeric) && !matches!(text, "..." | "…" | "[...]")
+}
+
+/// Whether a line reads like a sentence or a label, rather than a setting or a table row.
+pub(in crate::survive) fn is_prose(text: &str) -> bool {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let Some(first) = words.first() else { return true };
+    let has_digit = |word: &str| word.contains(|c: char| c.is_ascii_digit());
+    let is_address = |word: &&str| has_digit(word) && word.trim_end_matches(['.', ':']).contains(['.', ':']);
+    let is_pair =
+        text.split_once(':').is_some_and(|(_, value)| matches!(value.split_whitespace().count(), 1 | 2));
+    if text.contains(['=', '|', '│', '{', '_', '\t'])
+        || text.contains("   ")
+        || is_pair
+        || words.iter().any(is_address)
+    {
+        return false;
+    }
+    let is_sentence = text.ends_with(['.', ':', '?', '!']) || !first.is_ascii();
+    let is_capitalised = first.starts_with(char::is_uppercase) && !first.ends_with(char::is_uppercase);
+    let is_plain =
+        !has_digit(text) && (words.len() == 1 || !text.contains('-') && (words.len() > 3 || is_capitalised));
+    text.contains(char::is_alphabetic)
+        && (is_sentence || is_plain || is_capitalised && !has_digit(first) && words.len() > 5)
+}

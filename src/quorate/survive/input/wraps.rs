@@ -1,0 +1,51 @@
+//! Finds and rejoins lines that a terminal may have wrapped. The longest line gives the terminal's width.
+
+use super::source::Line;
+use super::unread::is_prose;
+
+const WIDTH_MIN: usize = 40;
+
+/// The white space that replaces a continuation, so that later lines keep their numbers. It differs from any blank
+/// line of the input, from which carriage returns have been removed.
+pub(super) const PLACEHOLDER: &str = "\r ";
+
+/// The indices of the lines that may continue the previous line.
+pub(super) fn continuations(lines: &[&str]) -> Vec<usize> {
+    let length = |line: &str| line.chars().count();
+    let is_prompt = |text| Line { number: 0, text }.is_prompt();
+    let width = lines.iter().filter(|line| !is_prompt(line)).map(|line| length(line)).max().unwrap_or(0);
+    if width < WIDTH_MIN {
+        return Vec::new();
+    }
+    let (mut found, mut is_in_wrapped_table) = (Vec::new(), false);
+    for (index, pair) in lines.windows(2).enumerate() {
+        let (line, next) = (pair[0], pair[1]);
+        let is_first = found.last() != Some(&index);
+        // Copying a table row may drop the spaces at which it was wrapped.
+        let is_full = length(line) == width || is_in_wrapped_table && is_first && line.starts_with('|');
+        let is_sibling = is_first && line.trim_start().get(..6) == next.trim_start().get(..6)
+            || [line, next].iter().all(|row| row.starts_with(['|', '+']) && length(row) == width);
+        let is_new = next.is_empty() || is_prompt(next) || next.starts_with(['#', '`']);
+        let continues = is_full && !is_sibling && !is_new && (!line.starts_with('#') || is_prose(next));
+        if is_first && line.starts_with('+') {
+            is_in_wrapped_table = continues && next.starts_with(['-', '+']);
+        }
+        found.extend(continues.then_some(index + 1));
+    }
+    found
+}
+
+/// Appends each of these lines to the previous one, or drops it unless `keep` is set. The numbers must be ascending.
+pub(in crate::survive) fn join(text: &str, numbers: &[usize], keep: bool) -> String {
+    let (mut lines, mut first) = (Vec::<String>::new(), 0);
+    for (index, line) in text.lines().enumerate() {
+        if numbers.binary_search(&(index + 1)).is_ok() {
+            lines[first].push_str(if keep { line } else { "" });
+            lines.push(PLACEHOLDER.into());
+        } else {
+            first = index;
+            lines.push(line.into());
+        }
+    }
+    lines.join("\n")
+}
