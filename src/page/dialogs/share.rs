@@ -73,8 +73,8 @@ fn ShareBody(props: &ShareProps) -> Html {
         let (host, on_close) = (host.clone(), props.on_close.clone());
         Callback::from(move |event: Event| {
             let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
-            if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
-                host.open_file(file);
+            if let Some(files) = input.and_then(|input| input.files()).filter(|files| files.length() > 0) {
+                host.open_files(&files);
                 on_close.emit(());
             }
         })

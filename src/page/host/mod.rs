@@ -68,8 +68,8 @@ pub(crate) enum Wish {
     Watch,
     /// Show the editor of the lesson, at this step if given.
     Lesson(Option<usize>),
-    /// Open a file of any kind.
-    Open(web_sys::File),
+    /// Open a file of any kind, or several files that describe one cluster.
+    Open(js_sys::Array),
     /// Check a history from a file.
     History(web_sys::File),
 }
@@ -498,9 +498,10 @@ impl Host {
         self.inner.wish.emit(Wish::Lesson(step));
     }
 
-    /// Opens a file of any kind, or says why not.
-    pub(crate) fn open_file(&self, file: web_sys::File) {
-        self.inner.wish.emit(Wish::Open(file));
+    /// Opens a file of any kind or the files of one cluster, or says why not.
+    pub(crate) fn open_files(&self, files: &web_sys::FileList) {
+        // The list is copied, because it changes with the element or event that it belongs to.
+        self.inner.wish.emit(Wish::Open(js_sys::Array::from(files)));
     }
 
     /// Checks a history in the background and shows the verdict.

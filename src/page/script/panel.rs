@@ -48,8 +48,8 @@ fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
     let (share, host) = (host.shows(Shown::Share), host.clone());
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            host.open_file(file);
+        if let Some(files) = input.files() {
+            host.open_files(&files);
         }
         // The same file may be opened again, after a change in another editor.
         input.set_value("");

@@ -11,6 +11,7 @@ use quorate::scenario::{DOCUMENT_MAX, from_json, too_large};
 use quorate::session::Action;
 use quorate::survive::is_cluster;
 use quorate::task::is_history;
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
 /// The number of bytes that are read to recognise a recording or a history.
@@ -20,9 +21,32 @@ const HEAD: i32 = 64 << 10;
 const CLUSTER_FILE_MAX: usize = 64 << 20;
 
 /// Opens a scenario, a script, a cluster, a recording or a class list, or checks a history. If the file is none of these, the open scenario stays.
-pub(super) fn open_file(host: &Host, file: &web_sys::File) {
-    let host = host.clone();
-    files::as_utf8(file, move |file| open_text(&host, &file));
+/// Several files must describe one cluster.
+pub(super) fn open_files(host: &Host, files: &js_sys::Array) {
+    let (host, files): (_, Vec<web_sys::File>) =
+        (host.clone(), files.iter().map(JsCast::unchecked_into).collect());
+    let bytes = files.iter().map(|file| file.size()).sum::<f64>() as usize;
+    match files.as_slice() {
+        [] => {}
+        [file] => files::as_utf8(file, move |file| open_text(&host, &file)),
+        _ if bytes > CLUSTER_FILE_MAX => crate::survive::refuse_several(&host),
+        _ => read_cluster(host, files, Vec::new()),
+    }
+}
+
+/// Reads the files that are not yet among the `texts`, and then imports them together.
+fn read_cluster(host: Host, all: Vec<web_sys::File>, mut texts: Vec<(String, String)>) {
+    let Some(file) = all.get(texts.len()).cloned() else {
+        return crate::survive::import_files(&host, &texts);
+    };
+    files::as_utf8(&file, move |file| {
+        let name = file.name();
+        files::read_text(&file, move |text| {
+            let Some(text) = text else { return host.complain(words::UNREADABLE.get(host.lang())) };
+            texts.push((name, text));
+            read_cluster(host, all, texts);
+        });
+    });
 }
 
 fn open_text(host: &Host, file: &web_sys::File) {

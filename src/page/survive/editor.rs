@@ -50,10 +50,9 @@ impl EditorProps {
                 cells.push((label, self.typed(place, label, value, edit)));
             }
         };
-        add(None, words::NAME, node.name.clone(), |cluster, place, text| {
-            cluster.nodes[place].name = text.into()
-        });
+        add(None, words::NAME, node.name.clone(), |cluster, place, text| cluster.rename_node(place, text));
         add(None, words::SITE, site, |cluster, place, text| cluster.put(place, text));
+        add(Some(Attribute::Host), words::HOST, node.host.clone(), Cluster::set_host);
         // What is no number becomes one that is out of range, so that the refusal names the range.
         add(Some(Attribute::Votes), words::VOTES, node.votes.to_string(), |cluster, place, text| {
             cluster.nodes[place].votes = Stake::new(text.parse().unwrap_or(u64::MAX).into());
@@ -68,8 +67,32 @@ impl EditorProps {
         add(Some(Attribute::Rack), words::RACK, node.rack.clone(), |cluster, place, text| {
             cluster.nodes[place].rack = text.into();
         });
+        if cluster.system.has(Attribute::Lag) {
+            let label = format!("{}: {}", node.name, words::LAG.get(self.lang));
+            let on_change = self.changing(move |cluster, lag: Option<f64>| {
+                cluster.nodes[place].lag = lag.unwrap_or(0.0) as u64
+            });
+            let field = html! { <NumberBox {label} value={Some(node.lag as f64)} min={0.0} max={1e15} {on_change} /> };
+            cells.push((words::LAG, html! { <td>if !node.arbiter { { field } }</td> }));
+        }
+        cells.extend(self.replication(place, node).map(|cell| (words::REPLICATION, cell)));
         cells.extend(self.duty(place, node).map(|cell| (words::DUTY, cell)));
         cells
+    }
+
+    /// Whether a replica is, or may become, synchronous.
+    fn replication(&self, place: usize, node: &Member) -> Option<Html> {
+        let system = Some(self.known.0.cluster.system).filter(|system| system.has(Attribute::NoSync))?;
+        let names = [words::DEFAULT, words::NOSYNC]
+            .into_iter()
+            .chain(system.has(Attribute::Sync).then_some(words::SYNC));
+        let options: Vec<AttrValue> = names.map(|name| name.get(self.lang).into()).collect();
+        let on_pick = self.changing(move |cluster, picked: usize| {
+            (cluster.nodes[place].nosync, cluster.nodes[place].sync) = (picked == 1, picked == 2);
+        });
+        let label = format!("{}: {}", node.name, words::REPLICATION.get(self.lang));
+        let chosen = if node.sync { 2 } else { usize::from(node.nosync) };
+        Some(html! { <td>if !node.arbiter { <Picker {label} {options} {chosen} {on_pick} /> }</td> })
     }
 
     /// Whether a node is a voter, an arbiter or a learner.
@@ -97,7 +120,7 @@ impl EditorProps {
         let (cluster, lang) = (&self.known.0.cluster, self.lang);
         let line = |(place, node): (usize, &Member)| {
             let label = say(words::REMOVE, lang, &[("node", &node.name)]);
-            let onclick = self.changing(move |cluster, _: MouseEvent| drop(cluster.nodes.remove(place)));
+            let onclick = self.changing(move |cluster, _: MouseEvent| cluster.remove_node(place));
             let remove = html! {
                 <td><button class="btn icon-only" type="button" aria-label={label} disabled={cluster.nodes.len() == 1} {onclick}>{ icon(Icon::Close) }</button></td>
             };
@@ -161,6 +184,13 @@ impl EditorProps {
                     self.number(format!("{id}: {site}"), of(site).map(|number| number as f64), on_change)
                 };
                 cluster.sites.iter().map(one).collect()
+            }
+            OptionKind::Text => {
+                let onchange = set.reform(|event: Event| Some(input_value(&event).trim().into()));
+                let value = value.as_str().unwrap_or_default().to_owned();
+                vec![
+                    html! { <label class="survive-line"><span>{ id }</span><input class="number" type="text" {value} {onchange} /></label> },
+                ]
             }
             OptionKind::Number | OptionKind::PerSite | _ => {
                 let on_change = set.reform(|number: Option<f64>| Some((number? as u64).into()));

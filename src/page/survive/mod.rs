@@ -14,9 +14,11 @@ use editor::Editor;
 use quorate::model::Lang;
 use quorate::scenario::{Refusal, Words};
 use quorate::session::{Action, Intent, Session};
-use quorate::survive::{Advice, Answer, Cluster, READY, Survey, System, best_moment, compare_settings};
+use quorate::survive::{
+    Advice, Answer, Assumption, Cluster, READY, Survey, System, best_moment, compare_settings,
+};
 use source::Source;
-pub(crate) use source::import;
+pub(crate) use source::{import, import_files, refuse_several};
 use std::rc::Rc;
 use table::Table;
 use yew::prelude::*;
@@ -51,8 +53,10 @@ pub(crate) fn begin(host: &Host) {
 
 fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
     // A chain has too many validators to ask for the site of each, and a failover loses writes without any sites.
-    let is_answered =
-        matches!(cluster.system, System::CometBft | System::Redis | System::Patroni | System::Kafka);
+    let is_answered = matches!(
+        cluster.system,
+        System::CometBft | System::Redis | System::MySql | System::Patroni | System::Kafka
+    );
     host.is_imported().set(is_imported && !is_answered);
     host.import_notes().take();
     let run = cluster.opening(None);
@@ -62,12 +66,6 @@ fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
 
 /// Replaces the open cluster by a changed one, or says why that cannot be.
 fn change(host: &Host, cluster: &Cluster) {
-    // What was assumed for a setting is no longer true once it is set.
-    let old = host.read(Session::cluster).and_then(Result::ok).map(|old| old.options).unwrap_or_default();
-    for (id, _) in cluster.options.iter().filter(|(id, value)| old.get(*id) != Some(*value)) {
-        let assumption = quorate::survive::assumption_about(id);
-        host.import_notes().borrow_mut().retain(|note| Some(note) != assumption.as_ref());
-    }
     host.perform(Intent::SetCluster(Box::new(cluster.clone())));
 }
 
@@ -116,6 +114,25 @@ fn folded(host: &Host, summary: &str, content: Html) -> Html {
     html! { <details ontoggle={move |_| host.refresh()}><summary>{ summary.to_owned() }</summary>{ content }</details> }
 }
 
+/// The assumptions. Confirming an assumption removes it.
+fn assumptions(host: &Host, known: &Known, may: bool, lang: Lang) -> Html {
+    let Answered { cluster, survey, .. } = &*known.0;
+    let item = |(place, own): (usize, &Assumption)| {
+        let label = format!("survive-assumption-{place}");
+        let confirm = own.id.as_ref().filter(|_| may).map(|id| {
+let (host, mut confirmed) = (host.clone(), cluster.clone());
+confirmed.assumptions.retain(|other| other != id);
+let onclick = move |_| change(&host, &confirmed);
+html! { <button class="btn" type="button" aria-describedby={label.clone()} {onclick}>{ words::CONFIRM.get(lang) }</button> }
+});
+        html! { <li><span id={label}>{ with_code(own.text.get(lang)) }</span>{ confirm }</li> }
+    };
+    let summary = say(words::ASSUMPTIONS, lang, &[("n", &survey.assumptions.len().to_string())]);
+    let list =
+        html! { <ul class="survive-assumed">{ for survey.assumptions.iter().enumerate().map(item) }</ul> };
+    html! { <div>if !survey.assumptions.is_empty() { <h3>{ summary }</h3>{ list } }</div> }
+}
+
 fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: Lang) -> Html {
     let Answered { cluster, survey, model, compared } = &*known.0;
     let shown = host.read(|session| cluster.shown(session.scenario(), &survey.rows));
@@ -124,19 +141,23 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
         let onclick = Callback::from(move |_| change(&host, &better));
         html! {
             <p class="survive-advice">
-                <span>{ advice.text.get(lang) }</span>
+                <span>{ with_code(advice.text.get(lang)) }</span>
                 if may { <button class="btn primary" type="button" {onclick}>{ words::APPLY.get(lang) }</button> }
             </p>
         }
     };
-    // A loss of data comes before all else, and its absence is one of the notes.
+    // If no row loses data, the statement about data is one of the notes.
     let loses = survey.rows.iter().any(|row| row.loses_writes == Answer::Yes);
     let (Ok(about) | Err(about)) = model;
     let about =
         [Some(about), figures.filter(|_| model.is_ok())].into_iter().flatten().map(|words| words.get(lang));
     let about = about.collect::<Vec<_>>().join(lang.marks().space);
     let note = |note: &Words| html! { <li>{ with_code(note.get(lang)) }</li> };
-    let notes = (!loses).then_some(&survey.data).into_iter().chain(&survey.notes).chain(&survey.availability);
+    let notes = (!loses)
+        .then_some(&survey.data)
+        .into_iter()
+        .chain(&survey.notes[survey.assumptions.len()..])
+        .chain(&survey.availability);
     // Each of these may change the answer, so they stand above the table.
     let of_import: Html = host.import_notes().borrow().iter().map(note).collect();
     let of_import = html! { <ul class="survive-notes survive-read hint">{ of_import }</ul> };
@@ -151,25 +172,24 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
     );
     let weakness = html! {
         <div class="survive-weak" role="status">
+            <p>{ with_code(survey.weakness.get(lang)) }</p>
+            { survey.advice.as_ref().map(advice) }
+        </div>
+    };
+    let data = html! {
+        <div class="survive-weak survive-loss" role="status" hidden={compared.is_none() && !loses}>
             if let Some(compared) = compared {
-                <div class="survive-compared">{ for compared.iter().map(|words| html! { <p>{ words.get(lang) }</p> }) }</div>
+                <div class="survive-compared">{ for compared.iter().map(|words| html! { <p>{ with_code(words.get(lang)) }</p> }) }</div>
             } else if loses {
-                <p>{ survey.data.get(lang) }</p>
+                <p>{ with_code(survey.data.get(lang)) }</p>
             }
             { survey.data_advice.as_ref().map(advice) }
-            <p>{ survey.weakness.get(lang) }</p>
-            { survey.advice.as_ref().map(advice) }
         </div>
     };
     // An open editor would push the worst finding out of sight.
     let findings = html! { <div key="findings">{ weakness }{ of_import }</div> };
     let (above, below) = if asks { (Some(findings), None) } else { (None, Some(findings)) };
-    let notes = html! {
-        <>
-            <p class="hint survive-model">{ about }</p>
-            <ul class="survive-notes hint">{ for notes.map(note) }</ul>
-        </>
-    };
+    let notes = html! { <ul class="survive-notes hint">{ for notes.map(note) }</ul> };
     let summary = html! {
         <div key="answer" class="survive-answer">
             if cluster.title.is_empty() {
@@ -178,10 +198,13 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
                 <h2>{ cluster.title.clone() }</h2>
                 <p class="hint">{ title }</p>
             }
-            <p class="hint">{ survey.rule.get(lang) }</p>
+            <p class="hint">{ with_code(survey.rule.get(lang)) }</p>
             <div>{ below }</div>
             <Table host={host.clone()} known={known.clone()} {shown} {lang} />
-            { if host.is_embedded() { folded(host, words::NOTES.get(lang), notes) } else { notes } }
+            { assumptions(host, known, may, lang) }
+            { data }
+            <p class="hint survive-model">{ about }</p>
+            { folded(host, words::NOTES.get(lang), notes) }
         </div>
     };
     html! { <div>{ for above.into_iter().chain(editor).chain([summary]) }</div> }

@@ -5,14 +5,32 @@ use crate::controls::Picker;
 use crate::host::Host;
 use crate::words::{NOT_OPENED, say};
 use quorate::model::Lang;
-use quorate::survive::{self, Cluster, READY};
+use quorate::scenario::Refusal;
+use quorate::survive::{self, Cluster, Imported, READY};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Opens the cluster of a document or of a system's own file, or says why not. Returns whether it did.
 pub(crate) fn import(host: &Host, text: &str) -> bool {
+    show(host, survive::import(text))
+}
+
+/// The same for several files, each with its name.
+pub(crate) fn import_files(host: &Host, files: &[(String, String)]) {
+    if files.iter().any(|(_, text)| survive::is_cluster(text)) {
+        show(host, survive::import_files(files));
+    } else {
+        refuse_several(host);
+    }
+}
+
+pub(crate) fn refuse_several(host: &Host) {
+    host.complain(words::SEVERAL.get(host.lang()));
+}
+
+fn show(host: &Host, imported: Result<Imported, Refusal>) -> bool {
     let lang = host.lang();
-    match survive::import(text) {
+    match imported {
         Ok(imported) => {
             open(host, &imported.cluster, true);
             host.watch();
@@ -61,10 +79,8 @@ pub(super) fn Source(props: &SourceProps) -> Html {
     let on_file = {
         let (host, is_pasting) = (host.clone(), is_pasting.clone());
         Callback::from(move |event: Event| {
-            let file =
-                event.target_unchecked_into::<HtmlInputElement>().files().and_then(|files| files.get(0));
-            if let Some(file) = file {
-                host.open_file(file);
+            if let Some(files) = event.target_unchecked_into::<HtmlInputElement>().files() {
+                host.open_files(&files);
             }
             is_pasting.set(false);
         })
@@ -75,19 +91,18 @@ pub(super) fn Source(props: &SourceProps) -> Html {
                 <Picker label={words::READY.get(lang)} {options} chosen={0} {on_pick} />
                 <button class="btn" type="button" aria-expanded={is_pasting.to_string()} onclick={toggle}>{ words::PASTE.get(lang) }</button>
             </div>
-            if *is_pasting {
-                <div>
-                    <p class="hint">{ words::PASTE_HELP.get(lang) }</p>
-                    <textarea ref={area} rows="7" spellcheck="false" aria-label={words::PASTED.get(lang)} />
-                    <div class="survive-line">
-                        <button class="btn primary" type="button" onclick={read}>{ words::READ.get(lang) }</button>
-                        <label class="btn file">
-                            <span>{ words::FILE.get(lang) }</span>
-                            <input type="file" aria-label={words::FILE.get(lang)} onchange={on_file} />
-                        </label>
-                    </div>
+            // The text is kept, so that missing output can be added to it.
+            <div hidden={!*is_pasting}>
+                <p class="hint">{ words::PASTE_HELP.get(lang) }</p>
+                <textarea ref={area} rows="7" spellcheck="false" aria-label={words::PASTED.get(lang)} />
+                <div class="survive-line">
+                    <button class="btn primary" type="button" onclick={read}>{ words::READ.get(lang) }</button>
+                    <label class="btn file">
+                        <span>{ words::FILE.get(lang) }</span>
+                        <input type="file" multiple=true aria-label={words::FILE.get(lang)} onchange={on_file} />
+                    </label>
                 </div>
-            }
+            </div>
         </div>
     }
 }

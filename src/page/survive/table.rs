@@ -8,11 +8,11 @@ use crate::words::say;
 use quorate::model::Lang;
 use quorate::scenario::Words;
 use quorate::session::Action;
-use quorate::survive::{Answer, Row};
+use quorate::survive::{Answer, Group, Row};
 use yew::prelude::*;
 
-/// The number of rows that an embed shows before the fold.
-const EMBEDDED_ROWS: usize = 4;
+/// The number of rows that are shown before the fold.
+const UNFOLDED_ROWS: usize = 4;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TableProps {
@@ -37,43 +37,50 @@ pub(super) fn Table(props: &TableProps) -> Html {
     };
     let own = picked.as_ref().filter(|(of, _)| of == known).map(|(_, place)| *place);
     let shown = own.filter(is_open).or(props.shown);
-    // The rows keep their order when the reader picks another one.
+    // The initial row is never folded, and the rows keep their order when the reader picks another one.
     let opening = *use_memo(known.clone(), |_| props.shown);
     let mut order: Vec<usize> = (0..rows.len()).collect();
-    let is_folded = host.is_embedded() && rows.len() > EMBEDDED_ROWS + 1;
-    if is_folded {
-        order.sort_by_cached_key(|place| if opening == Some(*place) { 0 } else { rank(&rows[*place]) });
+    order.sort_by_cached_key(|place| rank(&rows[*place]));
+    let is_folded = rows.len() > UNFOLDED_ROWS + 1;
+    if let Some(at) =
+        order.iter().position(|place| opening == Some(*place)).filter(|at| is_folded && *at >= UNFOLDED_ROWS)
+    {
+        order[UNFOLDED_ROWS - 1..=at].rotate_right(1);
     }
-    let (first, rest) = order.split_at(if is_folded { EMBEDDED_ROWS } else { rows.len() });
+    let (first, rest) = order.split_at(if is_folded { UNFOLDED_ROWS } else { rows.len() });
     let line = |&place: &usize| {
         let row = &rows[place];
         let lacks = refused.as_ref().filter(|(of, own, _)| of == known && *own == place);
+        let (loses, is_explained) =
+            (row.loses_writes == Answer::Yes, shown == Some(place) || lacks.is_some());
+        let recovery = Some(row.data_why.get(lang)).filter(|text| is_explained && !loses && !text.is_empty());
+        let recovery =
+            recovery.map(|text| folded(host, words::RECOVERY.get(lang), html! { <p>{ cited(text) }</p> }));
         let (host, known, picked, refused) = (host.clone(), known.clone(), picked.clone(), refused.clone());
         let onclick = Callback::from(move |_| {
             picked.set(Some((known.clone(), place)));
             let why = play(&host, &known, place).err().filter(|_| known.0.model.is_ok());
             refused.set(why.map(|why| (known.clone(), place, why)));
         });
-        let loses = row.loses_writes == Answer::Yes;
         let (class, mark) = match row.outcome.writes {
             Answer::Yes if row.is_split_brain || loses => ("open", "!"),
             Answer::Yes => ("good", "✓"),
             Answer::No => ("bad", "✕"),
             Answer::Depends | _ => ("open", "?"),
         };
-        let begins = !is_folded && place > 0 && rows[place - 1].group != row.group;
         html! {
-            <li key={place} class={classes!(begins.then_some("begins"))}>
+            <li key={place}>
                 <button type="button" aria-pressed={(shown == Some(place)).to_string()} {onclick}>
                     <span>{ row.lost.get(lang) }</span>
-                    <b {class}><span aria-hidden="true">{ mark }{ "\u{a0}" }</span>{ row.verdict.get(lang) }</b>
+                    <b {class}><span aria-hidden="true">{ mark }{ "\u{a0}" }</span>{ with_code(row.verdict.get(lang)) }</b>
                     if !row.data.get(lang).is_empty() {
-                        <small class={classes!("survive-data", loses.then_some("bad"))}>{ row.data.get(lang) }</small>
+                        <small class={classes!("survive-data", loses.then_some("bad"))}>{ with_code(row.data.get(lang)) }</small>
                     }
-                    if shown == Some(place) || lacks.is_some() {
-                        <small>{ row.why.get(lang) }{ lang.marks().space }{ with_code(row.data_why.get(lang)) }</small>
+                    if is_explained {
+                        <small>{ with_code(row.why.get(lang)) }if loses { { lang.marks().space }{ with_code(row.data_why.get(lang)) } }</small>
                     }
                 </button>
+                { recovery }
                 if let Some((.., why)) = lacks { <p class="survive-no-run" role="alert">{ why.get(lang) }</p> }
             </li>
         }
@@ -90,15 +97,21 @@ pub(super) fn Table(props: &TableProps) -> Html {
     }
 }
 
-/// Ranks failures that endanger data first, then those that may stop writes, then harmless ones.
+/// Ranks harmful failures before harmless ones, then fewer failures before more, then by severity.
 fn rank(row: &Row) -> u64 {
-    if row.is_split_brain || row.loses_writes == Answer::Yes {
-        1
-    } else if row.outcome.writes == Answer::Yes {
-        3
-    } else {
-        2
-    }
+    let severity = match row.outcome.writes {
+        Answer::No => 0,
+        _ if row.is_split_brain || row.loses_writes == Answer::Yes => 1,
+        Answer::Yes if row.loses_writes != Answer::Depends => 3,
+        Answer::Yes | Answer::Depends | _ => 2,
+    };
+    // A rack is one failure, although its step lists several nodes.
+    let failures = match row.group {
+        Group::Sites => 1,
+        Group::Pairs => 2,
+        Group::Nodes | _ => row.steps.iter().map(|step| step.losses.len() as u64).sum(),
+    };
+    u64::from(severity == 3) << 32 | failures << 2 | severity
 }
 
 /// Plays the run of a row, or says why it has none.
@@ -111,4 +124,20 @@ fn play(host: &Host, known: &Known, place: usize) -> Result<(), Words> {
     let page = dom::document().and_then(|document| document.query_selector(".page").ok().flatten());
     page.inspect(|page| page.set_scroll_top(0));
     Ok(())
+}
+
+/// Formats recovery advice, with links to the pages that it cites. Never pass a text that contains a user's names.
+fn cited(text: &str) -> Html {
+    let Some((before, after)) = text.find("https://").map(|at| text.split_at(at)) else {
+        return with_code(text);
+    };
+    let end = after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
+    let address = after[..end].trim_end_matches(['.', ',']);
+    html! {
+        <>
+            { with_code(before) }
+            <a href={address.to_owned()} target="_blank" rel="noreferrer">{ address }</a>
+            { cited(&after[address.len()..]) }
+        </>
+    }
 }

@@ -45,8 +45,8 @@ pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
         link.send_message(Msg::Drag(false));
         // Browsers reveal the dropped file only in this event.
         let data = event.dyn_into::<web_sys::DragEvent>().ok().and_then(|event| event.data_transfer());
-        if let Some(file) = data.and_then(|data| data.files()).and_then(|files| files.get(0)) {
-            link.send_message(Msg::Wish(Wish::Open(file)));
+        if let Some(files) = data.and_then(|data| data.files()).filter(|files| files.get(0).is_some()) {
+            link.send_message(Msg::Wish(Wish::Open(js_sys::Array::from(&files))));
         }
     }));
     list

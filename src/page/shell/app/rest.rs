@@ -20,7 +20,7 @@ use crate::platform::parts::{self, Missing, later};
 use crate::script;
 use crate::setup::Setup;
 use crate::shell::address::Address;
-use crate::shell::files::open_file;
+use crate::shell::files::open_files;
 use crate::shell::header::TOOLS;
 use crate::shell::keys::KeysHelp;
 use crate::shell::nav::{Nav, Sheet, code_switch};
@@ -297,7 +297,7 @@ fn on_wish(app: &mut App, wish: Wish) {
             find::start_and_open(&app.host, &app.searches);
             app.shown = Some(Shown::Search(Kind::Find));
         }
-        Wish::Open(file) => open_file(&app.host, &file),
+        Wish::Open(files) => open_files(&app.host, &files),
         Wish::History(file) => {
             app.searches.check(&file, None, None, None);
             app.shown = Some(Shown::Search(Kind::Check));

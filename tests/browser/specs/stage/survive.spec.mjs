@@ -9,6 +9,8 @@ const table = (page) => page.getByRole("complementary", { name: "Will my cluster
 const site = (page, name) => button(page, new RegExp(`^Site ${name}`));
 const row = (page, lost) => table(page).getByRole("listitem").getByRole("button", { name: new RegExp(`^${lost} `) }).first();
 
+const unfold = (page) => table(page).getByText("Other failures").click();
+
 async function drag(page, from, to) {
   await page.mouse.move(...from);
   await page.mouse.down();
@@ -21,8 +23,9 @@ test("the catalogue asks, a row plays its run, and the advice mends two sites", 
   await gallery(page, "Will my cluster survive?");
   await expect(row(page, "Frankfurt")).toContainText("stops");
   await expect(site(page, "Frankfurt")).toHaveAccessibleName("Site Frankfurt, down");
-  await expect(table(page)).toContainText("In the model, writes stop.");
+  await expect(table(page)).toContainText("In the simulation, writes stop.");
   await check(page, "the table of a cluster");
+  await unfold(page);
   await row(page, "Amsterdam").click();
   await expect(site(page, "Amsterdam")).toHaveAccessibleName("Site Amsterdam, down", { timeout: 20_000 });
   await button(page, "Apply").click();
@@ -35,6 +38,7 @@ test("the catalogue asks, a row plays its run, and the advice mends two sites", 
 
 test("the table follows a node that is dragged to another site", async ({ page }) => {
   await page.goto("./#scenario=cluster/two-sites");
+  await unfold(page);
   await expect(row(page, "Amsterdam")).toContainText("keeps writing");
   await drag(page, await middleOf(node(page, "fra-3")), await middleOf(node(page, "ams-1")));
   await expect(row(page, "Amsterdam")).toContainText("stops");
@@ -88,14 +92,14 @@ test("a pasted sentinel.conf loses a write, and the advice shortens the window",
   await page.getByLabel("Your configuration").fill("sentinel monitor shop 10.20.30.1 6379 2\nsentinel auth-pass shop secret");
   await button(page, "Read it").click();
   await expect(row(page, "all links of redis-1")).toContainText("however long that lasts");
-  const assumed = table(page).locator(".survive-read code", { hasText: "min-replicas-to-write" });
+  const assumed = table(page).locator(".survive-assumed code", { hasText: "min-replicas-to-write" });
   await expect(assumed).toBeVisible();
   await expect(table(page)).not.toContainText("`");
   await expect(page.locator(".toast")).toHaveCount(0);
-  await table(page).locator(".survive-advice", { hasText: "min-replicas-to-write" }).getByRole("button").dispatchEvent("click");
+  await table(page).locator(".survive-advice", { hasText: "min-replicas-to-write" }).getByRole("button").click();
   await expect(row(page, "all links of redis-1")).toContainText("after about 10 s");
   const compared = table(page).locator(".survive-compared");
-  await expect(compared).toContainText(/lost writes go from \d+ to \d+\.Before: .*however long.*Now: .*about 10 s/);
+  await expect(compared).toContainText(/writes lost in the simulation changes from \d+ to \d+\.Before: .*however long.*Now: .*about 10 s/);
   await expect(compared).toBeInViewport();
   await expect(assumed).toHaveCount(0);
   await check(page, "the comparison of two settings");
@@ -124,4 +128,46 @@ test("an embedded cluster shows its title, and folds all but its weakest rows", 
   await expect(rows.nth(1).locator(".good")).toHaveCount(0);
   await table(page).getByText("Other failures").click();
   await expect(rows.nth(5)).toBeVisible();
+});
+
+/** Drops files, given as an object of names and texts, onto the page. */
+const dropFiles = (page, files) => page.evaluate((all) => {
+  const dataTransfer = new DataTransfer();
+  for (const [name, text] of Object.entries(all)) dataTransfer.items.add(new File([text], name));
+  window.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+}, files);
+
+test("files that are dropped together describe one cluster", async ({ page }) => {
+  await page.goto("./#scenario=cluster/two-sites");
+  await expect(row(page, "Frankfurt")).toBeVisible();
+  await dropFiles(page, { "a.json": "{}", "b.json": "{}" });
+  await expect(page.locator(".toast")).toContainText("Open one file at a time");
+  await dropFiles(page, { "sentinel.conf": "sentinel monitor shop 10.20.30.1 6379 2\n", "redis.conf": "port 6379\nmin-replicas-to-write 2\n" });
+  await addressWith(page, ({ cluster }) => cluster?.options?.["min-replicas-to-write"] === 2);
+});
+
+test("an assumption survives a reload and an embed, until it is confirmed", async ({ page }) => {
+  const cluster = { system: "etcd", nodes: ["a", "b", "c"].map((name) => ({ name })), assumptions: ["unused:knob"] };
+  await page.goto("./#scenario=cluster/two-sites");
+  await expect(row(page, "Frankfurt")).toBeVisible();
+  await dropFiles(page, { "cluster.json": JSON.stringify(cluster) });
+  await addressWith(page, (run) => run.cluster?.assumptions?.length === 1);
+  const { hash } = new URL(page.url());
+  for (const address of [`./?embed${hash}`, `./${hash}`]) {
+    await page.goto(address);
+    await expect(row(page, "any 1 node")).toContainText("depends on knob");
+    await expect(table(page).locator(".survive-assumed")).toContainText("does not model knob");
+  }
+  await check(page, "the assumptions of a cluster");
+  await button(page, "Confirm").click();
+  await expect(row(page, "any 1 node").locator(".good")).toContainText("keeps writing");
+});
+
+test("the weakest row comes first, and the table fits a laptop", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await page.goto("./#scenario=cluster/two-sites");
+  await expect(page.locator(".survive-table button").first()).toContainText(/^Frankfurt.*stops/);
+  await expect(table(page).getByText("Other failures")).toBeInViewport();
+  await table(page).getByText("If the failed nodes cannot be restored").click();
+  await expect(table(page).getByRole("link")).toHaveAttribute("href", /^https:\/\/etcd\.io\//);
 });
