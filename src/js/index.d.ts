@@ -506,7 +506,7 @@ export interface Found {
 
 /** Says what holds after some losses, by the system's own quorum rule. */
 export function survive(cluster: Cluster | string | Uint8Array, options: { lang?: Lang; steps: Losses[] }): Promise<AfterLosses>;
-/** Says what a cluster survives. A text may also be `zoo.cfg`, `corosync.conf`, `genesis.json`, `controller.quorum.voters`, `sentinel.conf`, or the output of `rs.conf()`, `etcdctl member list`, `pvecm status`, `consul operator raft list-peers`, `patronictl list` or `kafka-topics --describe`. */
+/** Says what a cluster survives. A text may also contain any configuration files or command output that `quorate survive` reads. */
 export function survive(cluster: Cluster | string | Uint8Array, options?: { lang?: Lang }): Promise<Survey>;
 
 /** A real cluster. */
@@ -526,6 +526,13 @@ export interface Cluster {
     group?: number;
     rack?: string;
     id?: number;
+    /** The machine that the node shares with others: a name that they all use, or the name of one of them. */
+    host?: string;
+    /** Whether the replica is synchronous now, and whether it never is. */
+    sync?: boolean;
+    nosync?: boolean;
+    /** The replication lag in bytes. */
+    lag?: number;
   }[];
   /** The heading of the table. */
   title?: string;
@@ -534,6 +541,26 @@ export interface Cluster {
   latencies?: { between: string[]; delay: number }[];
   /** The system's own settings, under their own names. */
   options?: Record<string, unknown>;
+  /** The IDs of facts that are assumed rather than known. */
+  assumptions?: string[];
+  /** Kafka's partitions, which refer to brokers by name. By default, one partition has a replica on every broker. */
+  partitions?: {
+    topic: string;
+    partition: number;
+    replicas: string[];
+    /** The first replica by default, or `null` if the partition is offline. */
+    leader?: string | null;
+    /** Running replicas that are outside the ISR. */
+    lagging?: string[];
+    /** The topic's settings, which override the cluster's. */
+    options?: Record<string, unknown>;
+  }[];
+}
+
+/** Something that the results assume. `id` is its entry in the cluster's `assumptions`, if it has one. */
+export interface Assumption {
+  id: string | null;
+  text: string;
 }
 
 /** Nodes, racks, sites or links (`east..west`; `db-1..` cuts a primary off) that crash at once, or that stop cleanly. */
@@ -545,6 +572,8 @@ export interface Survival {
   elects: "yes" | "no" | "depends" | null;
   reads: "yes" | "no" | "depends";
   writes: "yes" | "no" | "depends";
+  /** The IDs of the assumptions on which the outcome depends. */
+  depends_on: string[];
   /** The outcome in a few words, and its reason. */
   verdict: string;
   why: string;
@@ -568,6 +597,7 @@ export interface AfterLosses extends Counted {
   system: string;
   rule: string;
   notes: string[];
+  assumptions: Assumption[];
   steps: (Counted & Losses)[];
 }
 
@@ -578,6 +608,7 @@ export interface Survey {
   /** How many nodes may crash at once, whichever they are; `null` if there are no writes to begin with. */
   survives_any: number | null;
   rows: SurveyRow[];
+  assumptions: Assumption[];
   notes: string[];
   /** If each site is down for the share `site_down` of the time; `null` without sites. */
   availability: { site_down: number; available: number; unavailable: number; text: string } | null;

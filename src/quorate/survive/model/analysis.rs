@@ -102,7 +102,7 @@ impl<'a> Analysis<'a> {
         let uncounted: Vec<Words> = uncounted.map(|node| phrases::name(&node.name)).collect();
         if !uncounted.is_empty() {
             notes.push(words!(
-                "{system} counts a new node only once it has joined, so the quorum is without {names}.",
+                "{system} counts a new node only after it has joined, so the quorum does not include {names}.",
                 system = cluster.system.name(),
                 names = phrases::all_of(uncounted)
             ));

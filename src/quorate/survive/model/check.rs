@@ -19,7 +19,7 @@ pub(in crate::survive) fn missing(path: String, expected: Words) -> Refusal {
 
 /// The refusal of the list of nodes as a whole.
 pub(in crate::survive) fn wrong_nodes(expected: Words, count: usize) -> Refusal {
-    Refusal { path: "nodes".into(), expected, found: Found::Value(words!("one with {count}", count)) }
+    Refusal { path: "nodes".into(), expected, found: Found::Value(words!("a list with {count}", count)) }
 }
 
 impl Cluster {
@@ -46,6 +46,7 @@ impl Cluster {
         self.check_names()?;
         self.nodes.iter().enumerate().try_for_each(|(index, node)| self.check_node(index, node))?;
         self.check_hosts()?;
+        self.check_partitions()?;
         self.check_assumptions()?;
         self.check_latencies()?;
         self.check_option_names()?;
@@ -53,7 +54,7 @@ impl Cluster {
             return Err(wrong_nodes(words!("a list with at least 1 node that votes"), 0));
         }
         if self.nodes.iter().all(|node| node.arbiter) {
-            return Err(wrong_nodes(words!("a list with at least 1 node that is no arbiter"), 0));
+            return Err(wrong_nodes(words!("a list with at least 1 node that is not an arbiter"), 0));
         }
         self.rule()
     }
@@ -75,7 +76,7 @@ impl Cluster {
             // A slip of the pen must not make a site of its own, which would improve the answer.
             let is_alike = |other: &&String| other.trim().to_lowercase() == name.trim().to_lowercase();
             if let Some(other) = self.sites[..index].iter().find(is_alike) {
-                let expected = words!("spelled as the site “{other}” is, or another name", other);
+                let expected = words!("spelled exactly like the site “{other}”, or a different name", other);
                 return Err(refusal(&path, name.as_str(), expected));
             }
         }
@@ -85,7 +86,7 @@ impl Cluster {
             check_name(&node.name, path)?;
             let expected = match seen.insert(node.name.as_str(), node.site) {
                 Some(site) if site != node.site => {
-                    words!("a new name, as a node cannot be in two sites")
+                    words!("a new name, because a node cannot be in two sites")
                 }
                 Some(_) => words!("a name that no other node has"),
                 None if self.sites.contains(&node.name) => words!("a name that no site has"),
@@ -104,7 +105,7 @@ impl Cluster {
         }
         let lacks = |attribute, field: &str, found: Option<Value>| match found {
             Some(found) if !self.system.has(attribute) => {
-                let expected = words!("left out, as {system} has no such setting", system);
+                let expected = words!("omitted, because {system} has no such setting", system);
                 Err(refusal(&path(field), found, expected))
             }
             Some(_) | None => Ok(()),
@@ -127,7 +128,7 @@ impl Cluster {
             return Err(refusal(&path("votes"), node.votes.to_json(), expected));
         }
         if node.learner && (node.arbiter || node.votes.get() > 1) {
-            let expected = words!("left out for an arbiter or a node with votes");
+            let expected = words!("omitted for an arbiter or a node with votes");
             return Err(refusal(&path("learner"), true, expected));
         }
         if !(0.0..=PRIORITY_MAX).contains(&node.priority) {
@@ -160,8 +161,12 @@ impl Cluster {
         let names: Vec<String> = known.iter().map(|option| format!("`{}`", option.id)).collect();
         let list = Words::each(|lang| names.join(lang.marks().list));
         let expected = match known {
-            [] => words!("left out, as no option of {system} is modelled", system),
-            _ => words!("left out, as it is not modelled ({system} has {list})", system, list),
+            [] => words!("omitted, because Quorate models no options of {system}", system),
+            _ => words!(
+                "omitted, because it is not modelled (the options of {system} are {list})",
+                system,
+                list
+            ),
         };
         Err(refusal(&format!("options.{}", clipped(name)), value.clone(), expected))
     }

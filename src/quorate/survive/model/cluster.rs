@@ -1,5 +1,6 @@
 //! A real cluster: its system, its nodes and the sites at which they stand.
 
+use super::partitions::Partition;
 use crate::model::Span;
 use crate::quorum::Stake;
 use serde_json::{Map, Value};
@@ -102,6 +103,8 @@ pub struct Cluster {
     /// The IDs of facts that are assumed rather than known. A result that one of them could change is
     /// [`Answer::Depends`](super::Answer::Depends).
     pub assumptions: Vec<String>,
+    /// Kafka's partitions. If there are none, every server is a replica of a single partition.
+    pub(in crate::survive) partitions: Vec<Partition>,
 }
 
 impl Member {
@@ -139,6 +142,7 @@ impl Cluster {
             latencies: Vec::new(),
             options: Map::new(),
             assumptions: Vec::new(),
+            partitions: Vec::new(),
         }
     }
 }

@@ -1,14 +1,25 @@
 //! Reads and writes the document that describes a cluster.
 
 use super::facts::ASSUMPTIONS_MAX;
+use super::partitions::{PARTITIONS_MAX, Partition};
 use super::{Cluster, Latency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
 use crate::model::Span;
 use crate::quorum::Stake;
 use crate::scenario::{Fields, Place, Refusal, TITLE_MAX, parse, version, words};
 use serde_json::{Map, Value, json};
 
-const FIELDS: &[&str] =
-    &["title", "system", "nodes", "sites", "latencies", "options", "assumptions", "version", "$schema"];
+const FIELDS: &[&str] = &[
+    "title",
+    "system",
+    "nodes",
+    "sites",
+    "latencies",
+    "options",
+    "assumptions",
+    "partitions",
+    "version",
+    "$schema",
+];
 const NODE_FIELDS: &[&str] = &[
     "name", "site", "votes", "arbiter", "learner", "observer", "started", "priority", "group", "rack", "id",
     "host", "sync", "nosync", "lag",
@@ -52,6 +63,9 @@ impl Cluster {
         for id in fields.get("assumptions").map_or(Ok(Vec::new()), |list| list.items(0, ASSUMPTIONS_MAX))? {
             cluster.assumptions.push(id.text(2 * NAME_MAX)?.to_owned());
         }
+        for item in fields.get("partitions").map_or(Ok(Vec::new()), |list| list.items(0, PARTITIONS_MAX))? {
+            cluster.partitions.push(Partition::read(&item, cluster.system)?);
+        }
         cluster.share_sites();
         cluster.check().map(|()| cluster)
     }
@@ -85,6 +99,9 @@ impl Cluster {
         }
         if !self.assumptions.is_empty() {
             document["assumptions"] = json!(self.assumptions);
+        }
+        if !self.partitions.is_empty() {
+            document["partitions"] = self.partitions.iter().map(Partition::to_value).collect();
         }
         document
     }
@@ -186,7 +203,7 @@ fn member(fields: &Fields<'_>, sites: &mut Vec<String>, are_listed: bool) -> Res
 }
 
 fn repeated(other: &str) -> crate::scenario::Words {
-    words!("left out, as it is another name for `{other}`", other)
+    words!("omitted, because it is another name for `{other}`", other)
 }
 
 /// Reads a whole number, which may be written as a text.
@@ -213,7 +230,7 @@ fn latency(place: &Place<'_>, sites: &[String]) -> Result<Latency, Refusal> {
 }
 
 /// Gives the options their usual names and forms. The system's rule judges their values.
-fn options(place: &Place<'_>, system: System) -> Result<Map<String, Value>, Refusal> {
+pub(super) fn options(place: &Place<'_>, system: System) -> Result<Map<String, Value>, Refusal> {
     let given = place.value().and_then(Value::as_object);
     let given = given.ok_or_else(|| place.refuse(words!("an object")))?;
     let fields = place.fields(&given.keys().map(String::as_str).collect::<Vec<_>>())?;
@@ -228,7 +245,7 @@ fn options(place: &Place<'_>, system: System) -> Result<Map<String, Value>, Refu
                 let choice = choices.iter().find(|choice| choice.eq_ignore_ascii_case(&text));
                 choice.map_or_else(|| value.clone(), |choice| json!(choice))
             }
-            Some(OptionKind::Number | OptionKind::PerSite) | None => value.clone(),
+            Some(OptionKind::Number | OptionKind::PerSite | OptionKind::Text) | None => value.clone(),
         };
         if alias.is_some() && (given.contains_key(id) || options.contains_key(id)) {
             return Err(place.refuse(repeated(id)));

@@ -37,6 +37,7 @@ impl Cluster {
         }
         let mut cluster =
             Self { system, nodes, options: serde_json::Map::new(), assumptions: Vec::new(), ..self.clone() };
+        cluster.partitions.clear();
         if system.fails_over() {
             cluster.complete_failover();
         }
@@ -113,7 +114,7 @@ impl Cluster {
             let node =
                 node.ok_or_else(|| refuse(name, words!("a node ({nodes})", nodes = self.node_names(name))))?;
             if self.nodes[node].site.replace(index).is_some_and(|before| before != index) {
-                return Err(refuse(name, words!("a node without a site, as a node cannot be in two")));
+                return Err(refuse(name, words!("a node that has no site yet")));
             }
         }
         self.share_sites();

@@ -70,28 +70,46 @@ pub(in crate::survive) const UNUSED_FOR_DATA: Fact =
 pub(in crate::survive) const UNREAD: Fact = Fact {
     id: "unread-lines",
     name: |_| words!("unrecognised lines"),
-    assumption: |_| words!("Some lines of the input were not recognised and are assumed to have no effect. Correct or remove them, then import the input again."),
+    assumption: |_| {
+        words!(
+            "Some lines of the input were not recognised and are assumed to have no effect. Correct or remove them, then import the input again."
+        )
+    },
     ..UNUSED
 };
 /// Input for a second system. Its name is the subject.
 pub(in crate::survive) const OTHER_SYSTEM: Fact = Fact {
     id: "other-system",
     name: |name| words!("the {name} cluster", name),
-    assumption: |name| words!("The input also describes {name}, which is assumed not to affect this cluster. Import each system separately.", name),
+    assumption: |name| {
+        words!(
+            "The input also describes {name}, which is assumed not to affect this cluster. Import each system separately.",
+            name
+        )
+    },
     ..UNUSED
 };
 /// A command or setting that may be newer than the member list. Its keywords are the subject.
 pub(in crate::survive) const CHANGE: Fact = Fact {
     id: "change",
     name: |name| words!("the effect of “{name}”", name),
-    assumption: |name| words!("The input contains “{name}”, which is assumed to have no effect. Paste only the current state of the cluster.", name),
+    assumption: |name| {
+        words!(
+            "The input contains “{name}”, which is assumed to have no effect. Paste only the current state of the cluster.",
+            name
+        )
+    },
     ..UNUSED
 };
 /// A member list that may combine several clusters.
 pub(in crate::survive) const ONE_CLUSTER: Fact = Fact {
     id: "one-cluster",
     name: |_| words!("whether the members form one cluster"),
-    assumption: |_| words!("All listed members are assumed to belong to one cluster. To confirm this, paste a single unedited member list."),
+    assumption: |_| {
+        words!(
+            "All listed members are assumed to belong to one cluster. To confirm this, paste a single unedited member list."
+        )
+    },
     ..UNUSED
 };
 /// Several member lists that differ.
@@ -102,7 +120,8 @@ pub(in crate::survive) const LAST_LIST: Fact = Fact::new(
 );
 
 /// The facts that apply to every system.
-const COMMON: &[Fact] = &[UNUSED, UNUSED_FOR_FAILOVER, UNUSED_FOR_DATA, UNREAD, OTHER_SYSTEM, CHANGE, ONE_CLUSTER, LAST_LIST];
+const COMMON: &[Fact] =
+    &[UNUSED, UNUSED_FOR_FAILOVER, UNUSED_FOR_DATA, UNREAD, OTHER_SYSTEM, CHANGE, ONE_CLUSTER, LAST_LIST];
 
 fn not_modelled(name: &str) -> Words {
     words!("Quorate does not model `{name}`, and assumes that it has no effect.", name)

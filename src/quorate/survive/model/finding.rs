@@ -99,16 +99,16 @@ impl Verdict {
             Self::Stops if system.service() == Service::Quorum => words!("loses quorum"),
             Self::Stops => words!("stops"),
             Self::Halts => words!("halts"),
-            Self::ElectsOnly => words!("elects, but no majority writes"),
-            Self::Blocks => words!("takes no writes"),
+            Self::ElectsOnly => words!("has a primary, but blocks majority writes"),
+            Self::Blocks => words!("accepts no writes"),
             Self::StandbyDepends => words!("depends on the standby"),
             Self::FailsOver => words!("fails over"),
             Self::Undetermined => words!("may stop"),
-            Self::ElectionDepends | Self::NoSuccessor | Self::WritesDepend => words!("depends on who leads"),
+            Self::ElectionDepends | Self::NoSuccessor | Self::WritesDepend => words!("depends on the leader"),
             Self::ClientDepends => words!("depends on the data centre"),
-            Self::BothSides => words!("both sides go on"),
-            Self::NearLeader => words!("writes where the leader reaches"),
-            Self::OneSide => words!("one side goes on"),
+            Self::BothSides => words!("stays active on both sides"),
+            Self::NearLeader => words!("accepts writes near the leader"),
+            Self::OneSide => words!("stays available on one side"),
             Self::Writes if system.service() == Service::Quorum => words!("keeps quorum"),
             Self::Writes if system.service() == Service::Blocks => words!("keeps committing"),
             Self::Writes => words!("keeps writing"),
@@ -199,9 +199,9 @@ impl Finding {
             Some(site) => words!("A client in {site}", site),
             None if steps.is_empty() => words!("The cluster"),
             None if self.verdict == Verdict::BothSides => words!("Each side"),
-            None if is_cut && self.verdict != Verdict::Writes => words!("The strongest side"),
-            None if is_cut => words!("What stays connected"),
-            None => words!("The rest"),
+            None if is_cut && self.verdict != Verdict::Writes => words!("The largest side"),
+            None if is_cut => words!("The connected part"),
+            None => words!("The remaining cluster"),
         };
         let clause = (self.clause)(who, self.tally);
         match self.verdict {
@@ -215,33 +215,38 @@ impl Finding {
             | Verdict::FailsOver
             | Verdict::Writes => words!("{clause}.", clause),
             Verdict::ElectsOnly => {
-                words!("{clause}; writes with w: 1 go on, and may be rolled back.", clause)
+                words!("{clause}. Writes with w: 1 still succeed, but may be rolled back.", clause)
             }
             Verdict::Undetermined => words!(
-                "{clause}, but not all of its nodes reach each other, and the quorum rule does not say \
-                 which of them stay members.",
+                "{clause}. However, its nodes cannot all reach each other, and the quorum rule does not determine which of them remain members.",
                 clause
             ),
             Verdict::ElectionDepends => words!(
-                "{clause}; a leader in {sites} has enough, but an election may not settle on one.",
+                "{clause}. A leader in {sites} would have a quorum, but might not be elected.",
                 clause,
                 sites
             ),
             Verdict::NoSuccessor => words!(
-                "{clause} to be elected; one that is primary already stays, as it hears of enough through others.",
+                "{clause} to be elected. An existing primary keeps its role, because it hears from a majority through other members.",
                 clause
             ),
             Verdict::WritesDepend => {
-                words!("{clause}, yet stays primary; a primary in {sites} has enough.", clause, sites)
+                words!(
+                    "{clause}, but it remains the primary. A primary in {sites} could complete majority writes.",
+                    clause,
+                    sites
+                )
             }
-            Verdict::ClientDepends => words!("{clause}; clients in {sites} go on.", clause, sites),
-            Verdict::BothSides => words!("{clause}, so only fencing keeps them from both writing.", clause),
+            Verdict::ClientDepends => words!("{clause}. Clients in {sites} are still served.", clause, sites),
+            Verdict::BothSides => {
+                words!("{clause}, so only fencing prevents both sides from writing.", clause)
+            }
             Verdict::NearLeader => words!(
-                "{clause}; it serves only {sites}, so which site is left out depends on who leads.",
+                "{clause}. It serves only {sites}, so the leader's location determines which site is unavailable.",
                 clause,
                 sites
             ),
-            Verdict::OneSide => words!("{clause}; writes go on only in {sites}.", clause, sites),
+            Verdict::OneSide => words!("{clause}. Writes are accepted only in {sites}.", clause, sites),
         }
     }
 }

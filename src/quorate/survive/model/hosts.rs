@@ -37,6 +37,15 @@ impl Cluster {
         (0..self.nodes.len()).find(|node| self.nodes[*node].machine() == name && !self.is_guest(*node))
     }
 
+    /// Moves a node to a machine, and to that machine's site.
+    #[doc(hidden)]
+    pub fn set_host(&mut self, node: usize, host: &str) {
+        let site = self.nodes.iter().find(|other| other.machine() == host).map(|other| other.site);
+        if let Some(own) = self.nodes.get_mut(node) {
+            (own.host, own.site) = (host.into(), site.unwrap_or(own.site));
+        }
+    }
+
     /// Moves a node to a site, together with the other nodes on its machine.
     pub(in crate::survive) fn move_machine(&mut self, node: usize, site: Option<usize>) {
         for other in self.on_machine_of(node) {

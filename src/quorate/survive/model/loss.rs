@@ -128,7 +128,7 @@ impl Cluster {
         let names = Words::each(|lang| names.join(lang.marks().list));
         match given.contains(['.', ':']) && !given.contains(BETWEEN[0]) {
             true => words!(
-                "{names}; a pasted host loses its domain, and an address becomes the node's id or place in the list",
+                "{names}; imported host names have no domain, and addresses are replaced by numbers",
                 names
             ),
             false => names,

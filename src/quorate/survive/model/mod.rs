@@ -15,6 +15,7 @@ mod hosts;
 mod loss;
 mod moves;
 pub(super) mod options;
+pub(super) mod partitions;
 pub(super) mod phrases;
 pub(super) mod profile;
 pub(super) mod rule;

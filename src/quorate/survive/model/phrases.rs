@@ -46,7 +46,7 @@ pub(in crate::survive) fn one_of(names: Vec<Words>) -> Words {
 pub(in crate::survive) fn in_turn(names: Vec<Words>) -> Words {
     if names.len() > NAMES_MAX {
         let (count, first) = (names.len(), names[0].clone());
-        return words!("{count} nodes in turn, {first} first", count, first);
+        return words!("{count} nodes one by one, starting with {first}", count, first);
     }
     let then = |first: Words, next: Words| words!("{first}, then {next}", first, next);
     names.into_iter().reduce(then).unwrap_or_default()

@@ -58,6 +58,8 @@ pub(in crate::survive) struct Profile {
     pub options: &'static [OptionWord],
     /// Alternative option names, each with the name that it stands for.
     pub option_aliases: &'static [(&'static str, &'static str)],
+    /// Whether a cluster may list partitions.
+    pub has_partitions: bool,
     pub nodes_max: usize,
     pub votes_max: Stake,
     /// The maximum number of voters, if further members must have 0 votes.
@@ -89,6 +91,7 @@ impl Profile {
             attributes: &[],
             options: &[],
             option_aliases: &[],
+            has_partitions: false,
             nodes_max: 128,
             votes_max: Stake::new(1),
             voters_max: None,

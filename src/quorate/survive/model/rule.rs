@@ -65,7 +65,7 @@ pub(in crate::survive) trait Rule {
 
     /// The verdict on data when no write can be lost.
     fn data_kept(&self) -> Words {
-        words!("loses no write")
+        words!("loses no writes")
     }
 
     /// The verdict on data when the cluster cannot continue without an operator.
@@ -155,5 +155,5 @@ impl Member {
 }
 
 pub(in crate::survive) fn loses_if_forced() -> Words {
-    words!("can lose writes if forced")
+    words!("forced recovery can lose writes")
 }

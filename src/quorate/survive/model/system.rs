@@ -63,6 +63,8 @@ pub enum OptionKind {
     Choice(&'static [&'static str]),
     /// A whole number for all sites, or an object with a number for each.
     PerSite,
+    /// A string in the system's own syntax.
+    Text,
 }
 
 impl System {

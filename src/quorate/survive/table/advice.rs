@@ -81,7 +81,7 @@ pub(super) fn best(
         let is_safer = weak.rests_on_fencing && !rule.rests_on_fencing();
         (survived.iter().all(keeps) && (is_safer || is_as_available())).then(|| {
             let (step, gain) = (change.words(cluster, &changed), gain(before, after));
-            Advice { text: words!("{step}: then {gain}.", step, gain), cluster: changed }
+            Advice { text: words!("{step}, so that {gain}.", step, gain), cluster: changed }
         })
     })
 }
@@ -242,12 +242,12 @@ impl Change {
 /// The most important thing that has become better.
 fn gain(before: Score, after: Score) -> Words {
     match (0..before.len()).find(|index| after[*index] < before[*index]) {
-        Some(0) => words!("the cluster takes writes"),
+        Some(0) => words!("the cluster accepts writes"),
         Some(index @ 1..=3) => match (after[index], noun(KINDS[index - 1])) {
             (0, what) => words!("the cluster survives the loss of any one {what}", what),
-            (_, what) => words!("fewer {what}s can stop writes alone", what),
+            (_, what) => words!("fewer {what}s are single points of failure", what),
         },
-        Some(4) => words!("only one side of a split goes on, at the price that a node cannot go on alone"),
+        Some(4) => words!("only one side of a partition has a quorum"),
         Some(_) | None => {
             words!("the cluster survives the loss of any {count} nodes", count = usize::MAX - after[5] - 1)
         }

@@ -4,8 +4,9 @@
 //! as soon as the sites that are left cannot change its answer.
 
 use crate::scenario::{Words, words};
+use crate::survive::model::finding::Verdict;
 use crate::survive::model::rule::Rule;
-use crate::survive::model::{Answer, Cluster, Loss, Step};
+use crate::survive::model::{Cluster, Loss, Step};
 use std::collections::BTreeMap;
 
 /// The share of the time for which a site is down.
@@ -25,7 +26,9 @@ pub(super) fn unavailable(cluster: &Cluster, rule: &dyn Rule) -> Option<f64> {
     }
     let classes: Vec<Vec<Loss>> = alike.into_values().collect();
     let stops = |step: &Step| {
-        rule.judge(std::slice::from_ref(step)).verdict.outcome(cluster.system).writes == Answer::No
+        let verdict = rule.judge(std::slice::from_ref(step)).verdict;
+        // An uncertain result counts as downtime, unless some data centre is certain to accept writes.
+        !verdict.writes() && verdict != Verdict::ClientDepends
     };
     // With `two_node`, a side that is too small for a quorum has one again when it shrinks further.
     let is_monotone = !rule.rests_on_fencing();
@@ -69,8 +72,7 @@ pub(super) fn sentence(unavailable: f64) -> Words {
         count => words!("{count} hours", count = (count + 30) / 60),
     };
     words!(
-        "If each site is down {down} % of the time, independently, writes are possible {percent} % of the \
-         time: all but {time} a year.",
+        "With each site down independently {down}% of the time, the cluster accepts writes {percent}% of the time. The downtime is {time} per year.",
         down = SITE_DOWN * 100.0,
         percent,
         time

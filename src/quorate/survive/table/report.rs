@@ -8,7 +8,7 @@ use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::analysis::{Analysis, Assessment, Assumption};
 use crate::survive::model::damage::each;
 use crate::survive::model::durability::Durability;
-use crate::survive::model::{Answer, Cluster, Loss, Outcome, Step, phrases};
+use crate::survive::model::{Answer, Cluster, Loss, Outcome, Step};
 use serde_json::{Value, json};
 
 /// The most cases that a row lists. Beyond that it has only their number, and each can be asked for as a step.
@@ -101,14 +101,14 @@ impl Cluster {
             let names: Vec<String> = step.losses.iter().map(|loss| self.name_of(*loss)).collect();
             let (names, verdict) = (names.join(lang.marks().list), result.verdict);
             let data = &durability[count];
-            let why = phrases::then(result.why, data.why.clone());
+            let why = result.why;
             // Only a loss, or its risk, is worth a word here.
             let verdict = if data.loses == Answer::No { verdict } else { both(&verdict, &data.verdict) };
             let line = match step.clean {
                 true => said!(lang, "After a clean stop of {names}: {verdict}. {why}", names, verdict, why),
                 false => said!(lang, "After the loss of {names}: {verdict}. {why}", names, verdict, why),
             };
-            line + "\n"
+            [line.as_str(), data.why.get(lang)].join("\n").trim_end().to_owned() + "\n"
         };
         let assumptions = assumptions_text(&analysis.assumptions(), lang).into_iter().map(|line| line + "\n");
         Ok((1..=steps.len()).map(line).chain(assumptions).collect())

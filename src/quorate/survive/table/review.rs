@@ -4,6 +4,7 @@ use super::rows::Unit;
 use super::{Advice, Row};
 use crate::scenario::{Words, words};
 use crate::survive::model::analysis::Analysis;
+use crate::survive::model::durability::Risk;
 use crate::survive::model::{Step, phrases};
 
 /// The number of cases in a row above which only its weakest case is recomputed.
@@ -74,7 +75,9 @@ pub(super) fn with_drawbacks(
         };
         if analysis.rule.judge(&case.steps).verdict.writes() && !after.judge(&steps).verdict.writes() {
             stopping.push(case);
-        } else if analysis.rule.sole_holders(&case.steps).is_none() && after.sole_holders(&steps).is_some() {
+        } else if after.sole_holders(&steps).is_some()
+            && Risk::of(analysis.cluster, analysis.rule.as_ref(), &case.steps) > Risk::NoCopy
+        {
             losing.push(case);
         }
     }

@@ -189,7 +189,7 @@ impl Table<'_> {
             let mut names = self.names(worst.units);
             names.dedup();
             row.why =
-                words!("Take the loss of {example}. {why}", example = phrases::all_of(names), why = row.why);
+                words!("Example: losing {example}. {why}", example = phrases::all_of(names), why = row.why);
         }
         self.rows.push(row);
     }
@@ -268,7 +268,7 @@ impl Table<'_> {
                             [0, 1].map(|case| phrases::all_of(self.names(cases[case].units)));
                         words!("{first}, or {second}", first, second)
                     }
-                    _ => words!("{example}, or a pair like it ({count} in all)", example, count),
+                    _ => words!("{example}, or a similar pair ({count} in total)", example, count),
                 };
                 self.push(group, lost, &cases);
             }

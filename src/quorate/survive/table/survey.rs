@@ -34,7 +34,7 @@ impl Group {
             Self::Sites => text!("Sites"),
             Self::Links => text!("Links"),
             Self::Pairs => text!("Two at once"),
-            Self::Order => text!("Where order matters"),
+            Self::Order => text!("Successive failures and clean shutdowns"),
         }
     }
 }
@@ -73,7 +73,12 @@ pub struct Row {
 }
 
 impl Row {
-    pub(super) fn new(analysis: &Analysis<'_>, group: Group, lost: Words, steps: Vec<Step>) -> Self {
+    pub(in crate::survive) fn new(
+        analysis: &Analysis<'_>,
+        group: Group,
+        lost: Words,
+        steps: Vec<Step>,
+    ) -> Self {
         let (cluster, rule, durability) = (analysis.cluster, &analysis.rule, analysis.durability(&steps));
         let Assessment { finding, outcome, verdict, why, depends_on } = analysis.assess(&steps);
         let holders = rule.sole_holders(&steps).filter(|_| cluster.system.elects());
@@ -158,10 +163,7 @@ impl Cluster {
         }
         let doubts =
             rows.iter().fold(0, |all, row| all | analysis.doubts(&row.steps, rule.judge(&row.steps).verdict));
-        let qualified = |text: Words| match doubts {
-            0 => text,
-            _ => words!("If the assumptions hold: {text}", text),
-        };
+        let qualified = |text: Words| if doubts == 0 { text } else { conditional(text) };
         weakness = qualified(weakness);
         if doubts != 0 {
             weakness = words!(
@@ -192,4 +194,12 @@ impl Cluster {
             units,
         }
     }
+}
+
+/// Makes a sentence conditional on the assumptions. It must not start with a name.
+fn conditional(mut text: Words) -> Words {
+    if let Some(initial) = text.en.get_mut(..1) {
+        initial.make_ascii_lowercase();
+    }
+    words!("If the assumptions hold, {text}", text)
 }

@@ -46,16 +46,16 @@ impl Weakness {
 
     pub fn sentence(&self, rule: &dyn Rule, units: &[Unit]) -> Words {
         if self.tolerance().is_none() {
-            return words!("Writes fail even before anything is lost.");
+            return words!("Writes can already fail without any further failure.");
         }
         if self.rests_on_fencing && units.iter().filter(|unit| unit.kind == Kind::Node).count() > 2 {
             return words!(
-                "If one or two nodes are cut off, both sides can go on, and only fencing keeps the data safe."
+                "If one or two nodes are isolated, both sides can keep a quorum, and only fencing protects the data."
             );
         }
         if self.rests_on_fencing {
             return words!(
-                "If the two nodes lose each other, both go on, and only fencing keeps the data safe."
+                "If the two nodes are disconnected, both keep a quorum, and only fencing protects the data."
             );
         }
         let is_fatal_link =
@@ -65,11 +65,14 @@ impl Weakness {
             let count = self.fewest_fatal.len();
             if units.iter().filter(|unit| unit.kind == Kind::Site).count() > 1 {
                 return words!(
-                    "Writes go on without any one site; the crash of {count} nodes at once can stop them.",
+                    "The cluster survives the loss of any one site. Writes can stop if {count} nodes crash at the same time.",
                     count
                 );
             }
-            return words!("No single failure stops writes; the crash of {count} nodes at once can.", count);
+            return words!(
+                "No single failure stops writes. They can stop if {count} nodes crash at the same time.",
+                count
+            );
         };
         let kind = units[fatal[0]].kind;
         if fatal.len() > 1 && fatal.len() == units.iter().filter(|unit| unit.kind == kind).count() {

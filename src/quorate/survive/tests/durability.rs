@@ -37,7 +37,7 @@ fn an_answer_says_whether_writes_go_on_and_whether_any_is_lost() {
         ("two-standbys", json!({}), "etcd", ["no", "no"]),
         ("two-standbys", json!({"synchronous_mode": "quorum"}), "pg-1..,pg-2", ["no", "depends"]),
         ("two-standbys", json!({"failsafe_mode": true}), "etcd", ["yes", "no"]),
-        ("two-standbys", sync.clone(), "pg-1,pg-2", ["depends", "no"]),
+        ("two-standbys", sync.clone(), "pg-1,pg-2", ["depends", "depends"]),
         ("two-standbys", sync, "pg-2 pg-1", ["yes", "no"]),
         ("three-brokers", json!({}), "broker-1", ["yes", "no"]),
         ("three-brokers", json!({"acks": "1"}), "broker-1", ["yes", "yes"]),
@@ -59,7 +59,10 @@ fn after_the_advice_no_row_loses_a_write() {
         ("three-brokers", json!({"acks": "1"})),
     ] {
         let survey = with(id, &options).survey().data_advice.expect("advice").cluster.survey();
-        assert!(survey.data.en.starts_with("No row loses") && survey.data_advice.is_none(), "{id}");
+        assert!(
+            survey.data.en.starts_with("No failure in the table loses") && survey.data_advice.is_none(),
+            "{id}"
+        );
     }
 }
 
@@ -81,7 +84,7 @@ fn a_cluster_that_has_stopped_says_how_a_survivor_is_forced() {
     }
     for (id, lost, command) in [
         ("three-sentinels", "redis-1,sentinel-1,sentinel-2", "SENTINEL FAILOVER"),
-        ("semi-synchronous", "db-1,db-2,db-3", "RESET REPLICA"),
+        ("semi-synchronous", "db-1,db-2,db-3", "STOP REPLICA"),
         ("two-standbys", "pg-1,etcd", "patronictl failover"),
         ("three-brokers", "broker-1,controller", "kafka-leader-election"),
     ] {
@@ -110,7 +113,7 @@ fn a_safe_answer_says_what_it_rests_on() {
     let none_left =
         ask("three-sentinels", json!({}), json!({"lose": ["redis-1", "redis-2", "redis-3"]})).to_string();
     assert!(
-        none_left.contains("unless a disk returns") && !none_left.contains("SENTINEL FAILOVER"),
+        none_left.contains("unless a disk is recovered") && !none_left.contains("SENTINEL FAILOVER"),
         "{none_left}"
     );
 }
@@ -120,7 +123,7 @@ fn a_reason_that_is_not_true_of_a_whole_row_names_its_case() {
     let rows = with("three-brokers", &json!({"min.insync.replicas": 2})).survey().rows;
     let why = |verdict: &str| &rows.iter().find(|row| row.verdict.en == verdict).expect(verdict).why.en;
     assert!(
-        why("takes no writes").starts_with("Take the loss of broker-1 and broker-2. The controller elects")
+        why("accepts no writes").starts_with("Example: losing broker-1 and broker-2. The controller elects")
     );
     assert!(why("fails over").starts_with("The controller elects"));
 }
@@ -129,7 +132,10 @@ fn a_reason_that_is_not_true_of_a_whole_row_names_its_case() {
 fn kraft_is_never_said_to_be_forced() {
     let survey = with("three-sites", &json!({})).with_system(System::KRaft).survey();
     let said = survey.to_text(crate::model::Lang::En);
-    assert!(said.contains("stops; can lose all if disks return empty") && !said.contains("forced"), "{said}");
+    assert!(
+        said.contains("stops; can lose metadata if disks are replaced") && !said.contains("forced"),
+        "{said}"
+    );
 }
 
 #[test]

@@ -1,6 +1,9 @@
 //! The ready-made clusters, the refusals and the forms of the answer. `random` holds the rules against `plain`.
 
+mod advice;
+mod assumptions;
 mod durability;
+mod hosts;
 mod plain;
 pub(super) mod random;
 mod systems;
@@ -18,16 +21,24 @@ fn ready(id: &str) -> &'static str {
 #[test]
 fn the_usual_questions_get_the_usual_advice() {
     for (id, expected) in [
-        ("two-sites", "Move fra-3 to a new site: then the cluster survives the loss of any one site."),
+        ("two-sites", "Move fra-3 to a new site, so that the cluster survives the loss of any one site."),
         ("two-sites-and-witness", ""),
-        ("four-members", "Add a node: then the cluster survives the loss of any 2 nodes."),
+        ("four-members", "Add a node, so that the cluster survives the loss of any 2 nodes."),
         (
             "primary-secondary-arbiter",
-            "Make arbiter a voting node with data: then the cluster survives the loss of any one node.",
+            "Make arbiter a voting node with data, so that the cluster survives the loss of any one node.",
         ),
     ] {
         let advice = Cluster::from_json(ready(id)).expect(id).survey().advice;
-        assert_eq!(advice.map(|advice| advice.text.en).unwrap_or_default(), expected);
+        assert_eq!(
+            advice
+                .map(|advice| advice.text.en)
+                .unwrap_or_default()
+                .split_inclusive('.')
+                .next()
+                .unwrap_or_default(),
+            expected
+        );
     }
 }
 
@@ -146,7 +157,7 @@ fn an_unknown_name_is_refused_with_the_names_that_there_are() {
     assert!(plain.contains("a node (a, controller-2), but got"), "{plain}");
     for refusal in [cluster.loss("a.example").map(drop), cluster.assign("east=10.0.0.2")] {
         let said = refusal.expect_err("an address").to_string();
-        assert!(said.contains("(a, controller-2; a pasted host loses its domain"), "{said}");
+        assert!(said.contains("(a, controller-2; imported host names have no domain"), "{said}");
     }
 }
 

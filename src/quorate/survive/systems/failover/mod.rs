@@ -105,6 +105,9 @@ pub(super) fn first(count: u32, nodes: NodeSet) -> Option<NodeSet> {
 }
 
 pub(super) fn primary_stays(_: Words, Tally { have, all, need }: Tally) -> Words {
+    if need == 0 {
+        return words!("The primary does not change, and it can accept writes without replicas");
+    }
     words!(
         "The primary does not change. It reaches {have} of {all} replicas and needs {need}",
         have,

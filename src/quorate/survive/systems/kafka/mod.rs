@@ -12,8 +12,8 @@ mod servers;
 mod tests;
 mod topic;
 
-use super::failover::Failover;
 use super::Descriptor;
+use super::failover::Failover;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
@@ -39,8 +39,19 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: facts::ALL,
         ..Profile::new("kafka", "Kafka", Design::Failover, new_rule, recovery)
     },
-    formats: &[Format { is_part: import::is_part, ..Format::new(6, Sign::Line(describe::is_description), import::read) }],
-    changes: &["alter", "reassign partitions", "election type", "add controller", "remove controller", "acks 0", "acks 1"],
+    formats: &[Format {
+        is_part: import::is_part,
+        ..Format::new(6, Sign::Line(describe::is_description), import::read)
+    }],
+    changes: &[
+        "alter",
+        "reassign partitions",
+        "election type",
+        "add controller",
+        "remove controller",
+        "acks 0",
+        "acks 1",
+    ],
     deployment: super::Deployment { keywords: &["kafka", "strimzi"], commands: &["kafka-topics --describe"] },
     model: Model { cast: run::cast, caveat: run::caveat, ..Model::new(run::of) },
 };
@@ -53,5 +64,7 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 }
 
 fn recovery() -> Words {
-    words!("If no in-sync replica can be restarted and the controllers have a quorum, `kafka-leader-election.sh --election-type unclean` elects another replica. Records that this replica lacks are lost permanently. See https://cwiki.apache.org/confluence/display/KAFKA/KIP-460%3A+Admin+Leader+Election+RPC")
+    words!(
+        "If no in-sync replica can be restarted and the controllers have a quorum, `kafka-leader-election.sh --election-type unclean` elects another replica. Records that this replica lacks are lost permanently. See https://cwiki.apache.org/confluence/display/KAFKA/KIP-460%3A+Admin+Leader+Election+RPC"
+    )
 }

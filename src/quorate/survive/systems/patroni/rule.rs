@@ -196,7 +196,16 @@ impl Patroni {
         let sync = self.synchronous(before.primary, before.in_sync);
         let able = match self.candidates(net, before, sync) {
             Ok(able) => able,
-            Err((tally, clause)) => return before.with(Verdict::Stops, tally, clause),
+            Err((tally, clause)) => {
+                // In quorum mode, a demoted primary can provide the missing vote, unless it is ahead.
+                let may_vote = tally.all > 1
+                    && tally.margin() == -1
+                    && !net.replicas(before.primary).and(net.registered).is_empty();
+                return match may_vote {
+                    true => before.with(Verdict::Undetermined, tally, undetermined),
+                    false => before.with(Verdict::Stops, tally, clause),
+                };
+            }
         };
         let new = net.choose(able).unwrap_or(before.primary);
         let in_sync = net.replicas(new).and(net.registered);

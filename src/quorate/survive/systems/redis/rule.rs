@@ -224,10 +224,7 @@ impl Controller for Redis {
                 ("min-replicas-to-write", (self.servers / 2).into()),
                 ("min-replicas-max-lag", lag.into()),
             ],
-            effect: match self.servers {
-2 => words!("An isolated primary then loses at most about {lag} s of writes. However, with only two servers, writes stop whenever either fails, so add a third server first.", lag),
-_ => words!("An isolated primary then loses at most about {lag} s of writes, because a primary with too few replicas rejects writes.", lag),
-},
+            effect: words!("An isolated primary then loses at most about {lag} s of writes, because a primary with too few replicas rejects writes.", lag),
         })
     }
 }

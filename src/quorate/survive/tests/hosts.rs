@@ -1,0 +1,89 @@
+//! Stores and controllers that share machines with the servers.
+
+use crate::model::Lang;
+use crate::survive::{Answer, Cluster, Step};
+use serde_json::{Value, json};
+
+/// Three servers, and an arbiter on each of these hosts.
+fn document(system: &str, hosts: &[&str]) -> Value {
+    let arbiters = hosts
+        .iter()
+        .zip(1..)
+        .map(|(host, id)| json!({"name": format!("q{id}"), "arbiter": true, "host": host}));
+    let nodes: Vec<Value> =
+        ["a", "b", "c"].map(|name| json!({"name": name})).into_iter().chain(arbiters).collect();
+    json!({"system": system, "nodes": nodes})
+}
+
+fn steps(cluster: &Cluster, names: &str) -> Vec<Step> {
+    names.split(' ').map(|names| cluster.step(names, false).expect(names)).collect()
+}
+
+#[test]
+fn a_quorum_fails_with_its_hosts() {
+    use Answer::{No, Yes};
+    for system in ["postgresql-patroni", "kafka"] {
+        for (hosts, lost, expected) in [
+            (["a", "b", "c"], "a", Yes),
+            (["a", "b", "c"], "a..", Yes),
+            (["a", "b", "c"], "b,c", No),
+            (["a", "b", "c"], "a b", No),
+            (["a", "b", "c"], "a,q2", No),
+            (["a", "b", "c"], "a,q1", Yes),
+            (["a", "a", "b"], "a", No),
+            (["x", "y", "z"], "b,c", Yes),
+            (["x", "x", "z"], "x,a", No),
+        ] {
+            let cluster = Cluster::from_value(&document(system, &hosts)).expect("a cluster");
+            assert_eq!(cluster.after(&steps(&cluster, lost)).writes, expected, "{system} {hosts:?} {lost}");
+            assert_eq!(Cluster::from_json(&cluster.to_text()), Ok(cluster));
+        }
+    }
+}
+
+#[test]
+fn the_table_counts_machines() {
+    let cluster = Cluster::from_value(&document("postgresql-patroni", &["a", "b", "c"])).expect("a cluster");
+    let survey = cluster.survey();
+    assert_eq!(survey.to_json(&cluster, Lang::En)["survives_any"], 1);
+    assert!(survey.rows.iter().all(|row| !row.lost.en.contains("q1")));
+    assert!(survey.to_text(Lang::En).contains("it needs 2 of 3 members and has 1"));
+}
+
+#[test]
+fn a_single_controller_is_said_to_be_separate() {
+    let cluster = Cluster::from_json(super::ready("two-standbys")).expect("a cluster");
+    let text = cluster.after_text(&steps(&cluster, "pg-2,pg-3"), Lang::En).expect("an answer");
+    assert!(text.contains("keeps writing") && text.contains("assumed to run on separate hosts"), "{text}");
+}
+
+#[test]
+fn the_nodes_of_a_machine_share_a_site() {
+    let mut cluster =
+        Cluster::from_value(&document("postgresql-patroni", &["a", "b", "c"])).expect("a cluster");
+    cluster.assign("east=a").expect("a node");
+    cluster.put(1, "east");
+    assert_eq!(cluster.at(Some(0)).collect::<Vec<_>>(), [0, 1, 3, 4]);
+    assert_eq!(cluster.after(&steps(&cluster, "east")).writes, Answer::No);
+    cluster.nodes[3].site = None;
+    assert_eq!(cluster.check().expect_err("two sites").path, "nodes[3].host");
+}
+
+#[test]
+fn a_misspelled_or_indirect_host_is_rejected() {
+    for hosts in [["a", "B", "c"], ["a", "q1", "c"]] {
+        assert_eq!(
+            Cluster::from_value(&document("kafka", &hosts)).expect_err("a wrong host").path,
+            "nodes[4].host"
+        );
+    }
+}
+
+#[test]
+fn a_later_failure_may_hit_whichever_replica_was_promoted() {
+    let cluster = Cluster::from_json(super::ready("three-sentinels")).expect("a cluster");
+    for replica in ["redis-2", "redis-3"] {
+        let lost = format!("redis-1 sentinel-1,sentinel-2,{replica}");
+        assert_eq!(cluster.after(&steps(&cluster, &lost)).writes, Answer::Depends);
+    }
+}
