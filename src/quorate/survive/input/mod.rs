@@ -3,6 +3,7 @@
 crate::model::translations!(crate::survive::input);
 
 pub(super) mod files;
+pub(super) mod hosts;
 pub(super) mod json;
 pub(super) mod lists;
 pub(super) mod names;

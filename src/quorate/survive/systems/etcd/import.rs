@@ -130,6 +130,18 @@ pub(in crate::survive::systems) fn members_with_urls(
     let (cluster, rows): (_, Vec<String>) =
         if let Some(start) = json_lists(text).last().filter(|_| is_json(text, &[])) {
             let list = json::parse(text, start).unwrap_or_default();
+            // The same members may also be listed in a text format.
+            let members = json::items(&list["members"]).iter();
+            let known: BTreeMap<_, _> =
+                members.map(|own| (own["peerURLs"][0].as_str(), own["isLearner"] == true)).collect();
+            let agrees = |row: Row<'_>| {
+                known.get(&Some(row.peer_url)).is_some_and(|is_learner| row.learner != Some(!is_learner))
+            };
+            lines(text)
+                .filter(|line| {
+                    is_header(line.text) || v3(line.text).or_else(|| v2(line.text)).is_some_and(agrees)
+                })
+                .for_each(|line| report.account(line));
             (read_json(text, report), json::items(&list["members"]).iter().map(Value::to_string).collect())
         } else if lines(text).any(|line| is_row(line.text)) {
             let is_own = |text| is_row(text) || begins_list(Line { number: 0, text });
@@ -208,6 +220,11 @@ fn rows<'a>(text: &'a str, report: &mut Report) -> Result<Lists<'a, Row<'a>>, Re
             if is_piece && !line.text.starts_with('#') {
                 return Err(incomplete(line));
             }
+        }
+        if [" is unhealthy", "Failed to get the status"].iter().any(|words| line.text.contains(words))
+            || matches!(cells(line.text)[..], [_, "false", _, _])
+        {
+            report.assume(&facts::UNHEALTHY, "");
         }
         if is_header(line.text)
             || is_about_endpoint(line.text)

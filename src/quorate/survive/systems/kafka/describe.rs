@@ -9,6 +9,7 @@ use crate::survive::input::Report;
 use crate::survive::input::settings::{is_comment, refuse};
 use crate::survive::input::source::{Line, lines};
 use crate::survive::model::facts::UNUSED;
+use std::collections::BTreeMap;
 
 /// The line of a partition.
 pub(super) struct Row {
@@ -78,6 +79,7 @@ fn row(line: Line<'_>) -> Option<Row> {
 /// Reads the topics, in order of appearance.
 pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Vec<Topic<'a>>, Refusal> {
     let (mut topics, mut follows_header) = (Vec::<Topic<'a>>::new(), false);
+    let mut indices = BTreeMap::new();
     for line in lines(text).filter(|line| !is_comment(*line) && !line.is_prompt()) {
         let name = line.text.split_once("Topic:").and_then(|(_, rest)| rest.split_whitespace().next());
         let is_header = ["PartitionCount:", "Configs:"].iter().any(|label| line.text.contains(label));
@@ -89,7 +91,7 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Vec<Topic<'
             continue;
         };
         report.account(line);
-        let index = topics.iter().rposition(|topic| topic.name == name).unwrap_or(topics.len());
+        let index = *indices.entry(name).or_insert(topics.len());
         if index == topics.len() {
             topics.push(Topic { name, header: None, rows: Vec::new() });
         }

@@ -5,7 +5,8 @@ use crate::model::{NodeId, NodeSet};
 use crate::scenario::words;
 use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
-use crate::survive::model::{Cluster, Loss, SITES_MAX, Step, phrases};
+use crate::survive::model::{Cluster, Loss, Member, SITES_MAX, Step, phrases};
+use crate::survive::systems::kraft::facts::LAGGING;
 
 pub(super) const ALL: &[Fact] = &[
     PRODUCER_ACKS,
@@ -19,6 +20,9 @@ pub(super) const ALL: &[Fact] = &[
     STOPPED,
     CONTROLLERS,
     VOTERS,
+    ENSEMBLE,
+    LAGGING,
+    INTERNAL_TOPICS,
     CONTROLLER_HOSTS,
     CONTROLLER_SITES,
     BROKER_HOSTS,
@@ -149,7 +153,7 @@ pub(super) const CONTROLLERS: Fact = Fact {
         |_| words!("where the controllers run"),
         |_| {
             words!(
-                "The controllers are unknown. There are assumed to be at least three, each on its own machine. Paste `controller.quorum.voters` or the output of `kafka-metadata-quorum describe --status`. For ZooKeeper, add each server as a controller with its host."
+                "The controllers are unknown. There are assumed to be at least three, each on its own machine. Paste `controller.quorum.voters` or the output of `kafka-metadata-quorum describe --status`. For ZooKeeper, paste `zookeeper.connect` or `zoo.cfg`."
             )
         },
     )
@@ -168,12 +172,42 @@ pub(super) const VOTERS: Fact = Fact {
     )
 };
 
+pub(super) const ENSEMBLE: Fact = Fact {
+    // One or two addresses may be a load balancer, or a part of the ensemble.
+    alternatives: |cluster, _| {
+        let mut other = cluster.clone();
+        for _ in arbiters(cluster).len()..3 {
+            other.nodes.push(Member { arbiter: true, ..Member::new(other.fresh_name("zookeeper-")) });
+        }
+        Vec::from_iter((other.nodes.len() > cluster.nodes.len()).then_some(other))
+    },
+    ..Fact::new(
+        "zookeeper-servers",
+        |_| words!("the ZooKeeper servers"),
+        |_| {
+            words!(
+                "`zookeeper.connect` is assumed to list exactly the voting ZooKeeper servers. Add a `zoo.cfg` with its `server.N` lines."
+            )
+        },
+    )
+};
+
+pub(super) const INTERNAL_TOPICS: Fact = Fact::new(
+    "internal-topics",
+    |_| words!("the internal topics"),
+    |_| {
+        words!(
+            "An internal topic is configured with fewer than three replicas. Clients are assumed not to need it. If they commit offsets or use transactions, also describe `__consumer_offsets` and `__transaction_state`."
+        )
+    },
+);
+
 pub(super) const CONTROLLER_HOSTS: Fact = Fact {
     is_open: |cluster, _| !separate_machines(cluster, true).is_empty(),
     scope: Scope::When(may_lose_listed_quorum),
     ..Fact::new("controller-hosts", CONTROLLERS.name, |_| {
         words!(
-            "Dedicated controllers are assumed to have their own machines. Paste `controller.quorum.voters` and the output of `kafka-broker-api-versions`. Both must use host names, or both IP addresses."
+            "Dedicated controllers and ZooKeeper servers are assumed to have their own machines. Paste `controller.quorum.voters` or `zoo.cfg`, and the output of `kafka-broker-api-versions`. Both must use host names, or both IP addresses."
         )
     })
 };

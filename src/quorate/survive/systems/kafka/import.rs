@@ -3,7 +3,7 @@
 use super::describe::{self, Topic};
 use super::rule::{ACKS, MIN_ISR, UNCLEAN};
 use super::servers::{self, Server};
-use super::{NODES_MAX, facts};
+use super::{NODES_MAX, ensemble, facts};
 use crate::scenario::{DOCUMENT_MAX, Refusal, words};
 use crate::survive::input::settings::option_value;
 use crate::survive::input::source::{Line, lines, whole};
@@ -44,25 +44,30 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     if let Some(own) = properties.iter().find(|own| own.name == "zookeeper.connect" && !voters.is_empty()) {
         report.not_modelled(own.line, &UNUSED_FOR_FAILOVER, &own.name);
     }
-    let count = brokers.len() + voters.len().max(1);
-    if brokers.is_empty() {
+    let ensemble = if voters.is_empty() { ensemble::read(text, &properties, report) } else { Vec::new() };
+    // The last member of an ISR stays listed after it fails, so only partitions with a leader show which brokers run.
+    let mut stopped: BTreeSet<u64> = brokers.iter().copied().collect();
+    for id in rows().filter(|row| row.leader.is_some()).flat_map(|row| &row.isr) {
+        stopped.remove(id);
+    }
+    let version = (!rows().any(|row| row.has_elr)).then_some(&facts::VERSION);
+    let (listed, controllers) = (brokers.len(), (voters.len() + ensemble.len()).max(1));
+    let brokers = limit_brokers(&mut topics, NODES_MAX.saturating_sub(controllers));
+    if listed == 0 {
         return Err(whole(
             words!("the output of `kafka-topics --describe`, with or without broker properties"),
             words!("a text with no partitions"),
         ));
-    } else if count > NODES_MAX {
+    } else if brokers.is_empty() {
         return Err(whole(
             words!("a cluster of at most {NODES_MAX} brokers and controllers", NODES_MAX),
-            words!("{count} nodes", count),
+            words!("{count} nodes", count = listed + controllers),
         ));
     }
     known.extend(servers::registered(text, report));
-    let mut cluster = servers::cluster(&brokers, &voters, &known, report);
-    // The last member of an ISR stays listed after it fails, so only partitions with a leader show which brokers run.
-    let runs =
-        |id: &u64| !brokers.contains(id) || rows().any(|row| row.leader.is_some() && row.isr.contains(id));
+    let mut cluster = servers::cluster(&brokers, &voters, &ensemble, &known, report);
     for (node, id) in cluster.nodes.iter_mut().zip(brokers.iter().chain(voters.iter().map(|(id, _)| id))) {
-        node.started = runs(id);
+        node.started = !stopped.contains(id);
     }
     cluster.complete_failover();
     cluster.options = general_settings(&properties, report)?;
@@ -77,16 +82,57 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let mut settings = settings.collect::<Result<Vec<_>, _>>()?;
     share_weakest(&mut settings, &mut cluster.options);
     cluster.partitions = partitions(&topics, &settings, &brokers, &cluster);
-    if cluster.partitions.len() > PARTITIONS_MAX || cluster.to_value().to_string().len() > SIZE_MAX {
-        let found = words!("{count} distinct replica assignments", count = cluster.partitions.len());
-        return Err(whole(words!("a description of fewer topics (select them with `--topic`)"), found));
+    if limit_partitions(&mut cluster) || brokers.len() < listed {
+        report.assume(&facts::PARTITIONS, "");
+        report.notes.push(words!("The cluster is too large, so some partitions were left out, starting with those that have the largest ISR. Select fewer topics with `--topic`."));
     }
-    let version = (!rows().any(|row| row.has_elr)).then_some(&facts::VERSION);
+    for (name, internal) in [
+        ("offsets.topic.replication.factor", "__consumer_offsets"),
+        ("transaction.state.log.replication.factor", "__transaction_state"),
+    ] {
+        if properties.iter().any(|own| own.name == name && ["1", "2"].contains(&own.value.as_str()))
+            && topics.iter().all(|topic| topic.name != internal)
+        {
+            report.assume(&facts::INTERNAL_TOPICS, "");
+        }
+    }
     let candidates = [&facts::PRODUCER_ACKS, &facts::MINIMUM, &facts::ELECTIONS, &facts::STOPPED];
     for fact in candidates.into_iter().chain(version).filter(|fact| (fact.is_open)(&cluster, "")) {
         report.assume(fact, "");
     }
     Ok(cluster)
+}
+
+/// Keeps the partitions that fit on `most` brokers, preferring small ISRs. Returns those brokers in order.
+fn limit_brokers(topics: &mut Vec<Topic<'_>>, most: usize) -> Vec<u64> {
+    let mut rows: Vec<_> = topics.iter().flat_map(|topic| &topic.rows).collect();
+    rows.sort_by_cached_key(|row| row.leader.map_or(0, |_| row.isr.len() as u64));
+    let mut kept = BTreeSet::<u64>::new();
+    for row in rows {
+        if kept.len() + row.replicas.iter().filter(|id| !kept.contains(id)).count() <= most {
+            kept.extend(&row.replicas);
+        }
+    }
+    topics.retain_mut(|topic| {
+        topic.rows.retain(|row| row.replicas.iter().all(|id| kept.contains(id)));
+        !topic.rows.is_empty()
+    });
+    kept.into_iter().collect()
+}
+
+/// Keeps the partitions that fit in a document, preferring small ISRs. Returns whether any were removed.
+fn limit_partitions(cluster: &mut Cluster) -> bool {
+    let count = cluster.partitions.len();
+    while cluster.partitions.len() > PARTITIONS_MAX || cluster.to_value().to_string().len() > SIZE_MAX {
+        let runs = |name: &&String| cluster.nodes.iter().all(|node| node.started || node.name != **name);
+        cluster.partitions.sort_by_cached_key(|own| {
+            own.leader
+                .as_ref()
+                .map_or(0, |_| (own.replicas.iter().filter(runs).count() - own.lagging.len()) as u64)
+        });
+        cluster.partitions.truncate(PARTITIONS_MAX.min(cluster.partitions.len() * 9 / 10));
+    }
+    cluster.partitions.len() < count
 }
 
 /// The listed voters. Without a list, these are the servers with the controller role, if all brokers' files were pasted.
@@ -115,8 +161,12 @@ fn general_settings(properties: &[Property<'_>], report: &mut Report) -> Result<
     let mut settings = Settings::new();
     for Property { line, name, value } in properties {
         // Frameworks add a prefix, as in `spring.kafka.producer.acks`.
-        let name = if name.contains("producer.") && name.ends_with(".acks") { ACKS } else { name };
-        if let Some(own) = [MIN_ISR, UNCLEAN]
+        let is_alias =
+            name.contains("producer.") && name.ends_with(".acks") || name == "request.required.acks";
+        let name = if is_alias { ACKS } else { name };
+        if is_alias && setting(*line, name, value).is_err() {
+            report.not_modelled(*line, &UNUSED, ACKS);
+        } else if let Some(own) = [MIN_ISR, UNCLEAN]
             .into_iter()
             .find(|own| name.ends_with(own) && (name != *own || value.contains("sensitive=")))
         {

@@ -3,6 +3,7 @@
 crate::model::translations!(crate::survive::systems::kafka);
 
 mod describe;
+mod ensemble;
 mod facts;
 mod import;
 mod rule;

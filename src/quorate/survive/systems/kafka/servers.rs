@@ -3,13 +3,13 @@
 //! Node IDs are unique across both roles, so a controller with a broker's ID runs in that broker's process.
 
 use super::facts;
+use crate::survive::input::hosts::{self, Kind, kind};
 use crate::survive::input::source::lines;
 use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, SITES_MAX, System};
 use crate::survive::systems::kraft::import::{PUBLIC_ID_MAX, Voter};
 use crate::survive::systems::kraft::properties::Property;
 use std::collections::BTreeSet;
-use std::net::IpAddr;
 
 /// What is known about one Kafka process.
 #[derive(Default)]
@@ -23,24 +23,16 @@ pub(super) struct Server {
 impl Server {
     /// Only a server's first address identifies it, because further listeners may be behind a shared load balancer.
     fn shares_machine(&self, other: &Self) -> bool {
-        let extends = |long: &str, short: &str| {
-            long.strip_prefix(short).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
-        };
         let is_on = |a: &Self, b: &Self| {
-            a.hosts
-                .first()
-                .is_some_and(|first| b.hosts.iter().any(|host| extends(host, first) || extends(first, host)))
+            a.hosts.first().is_some_and(|first| b.hosts.iter().any(|host| hosts::is_same(host, first)))
         };
-        self.id == other.id || is_on(self, other) || is_on(other, self)
+        self.id.is_some() && self.id == other.id || is_on(self, other) || is_on(other, self)
     }
 }
 
 /// The host of a listener, unless every machine has that address.
 fn host(listener: &str) -> Option<String> {
-    let host = listener.rsplit('/').next()?.rsplit_once(':')?.0.trim();
-    let is_generic = matches!(host, "" | "0.0.0.0" | "[::]" | "localhost" | "127.0.0.1" | "[::1]")
-        || host.contains(['$', '{']);
-    (!is_generic).then(|| host.to_ascii_lowercase())
+    Some(hosts::host(listener.trim())).filter(|host| !host.is_empty() && kind(host) != Kind::Local)
 }
 
 /// Reads each `server.properties`. In concatenated files, a repeated property starts the next file.
@@ -85,12 +77,18 @@ pub(super) fn registered(text: &str, report: &mut Report) -> Vec<Server> {
     all
 }
 
-/// Builds a cluster of the brokers, in the given order, followed by the controllers.
-pub(super) fn cluster(brokers: &[u64], voters: &[Voter], known: &[Server], report: &mut Report) -> Cluster {
+/// Builds a cluster of the brokers, in the given order, followed by the controllers or the ZooKeeper servers.
+pub(super) fn cluster(
+    brokers: &[u64],
+    voters: &[Voter],
+    ensemble: &[String],
+    known: &[Server],
+    report: &mut Report,
+) -> Cluster {
     let ids: Vec<u64> = brokers.iter().copied().chain(voters.iter().map(|(id, _)| *id)).collect();
     let (mut cluster, mut servers) = (Cluster::new(System::Kafka, Vec::new()), Vec::<Server>::new());
     let are_small = ids.iter().all(|id| *id <= PUBLIC_ID_MAX);
-    for (index, id) in ids.iter().copied().enumerate() {
+    let kafka = ids.iter().copied().enumerate().map(|(index, id)| {
         let sources = || known.iter().filter(|own| own.id == Some(id));
         let listed = voters
             .iter()
@@ -105,24 +103,29 @@ pub(super) fn cluster(brokers: &[u64], voters: &[Voter], known: &[Server], repor
         let (role, position) =
             if server.is_controller { ("controller", index - brokers.len()) } else { ("broker", index) };
         let name = format!("{role}-{}", if are_small { id } else { position as u64 + 1 });
+        (name, server)
+    });
+    let zookeeper = ensemble.iter().zip(1..).map(|(host, number)| {
+        let hosts = Vec::from_iter((!host.is_empty()).then(|| host.clone()));
+        (format!("zookeeper-{number}"), Server { is_controller: true, hosts, ..Server::default() })
+    });
+    for (name, server) in kafka.chain(zookeeper) {
         let neighbour = servers.iter().position(|other| other.shares_machine(&server));
         let host = neighbour.map(|node| cluster.nodes[node].machine().to_owned()).unwrap_or_default();
         cluster.nodes.push(Member { arbiter: server.is_controller, host, ..Member::new(name) });
         servers.push(server);
     }
     // A name and an IP address may refer to the same machine.
-    let all_have = |is_ip: bool| {
-        servers.iter().all(|own| {
-            own.hosts.iter().any(|host| (host.starts_with('[') || host.parse::<IpAddr>().is_ok()) == is_ip)
-        })
-    };
-    let are_known = all_have(true) || all_have(false);
-    let has_separate = (brokers.len()..ids.len()).any(|node| !cluster.is_guest(node));
+    let all_have =
+        |wanted: &Kind| servers.iter().all(|own| own.hosts.iter().any(|host| kind(host) == *wanted));
+    let are_known = [Kind::Name, Kind::Ip { is_v4: true }, Kind::Ip { is_v4: false }].iter().any(all_have);
+    let has_no_quorum = servers.len() == brokers.len();
+    let has_separate = (brokers.len()..servers.len()).any(|node| !cluster.is_guest(node));
     let has_racks = assign_racks(&mut cluster, &servers);
     for (fact, applies) in [
-        (&facts::CONTROLLERS, voters.is_empty()),
+        (&facts::CONTROLLERS, has_no_quorum),
         (&facts::CONTROLLER_HOSTS, has_separate && !are_known),
-        (&facts::CONTROLLER_SITES, has_separate || voters.is_empty()),
+        (&facts::CONTROLLER_SITES, has_separate || has_no_quorum),
         (
             &facts::BROKER_HOSTS,
             brokers.len() > 1 && servers[..brokers.len()].iter().any(|own| own.hosts.is_empty()),

@@ -80,10 +80,20 @@ fn controllers_share_machines_by_id_or_address() {
     };
     let listener = |id, host| format!("node.id={id}\nlisteners=PLAINTEXT://{host}.example:9092\n");
     let registered = |id, host| format!("{host}:9092 (id: {id} rack: null) -> (\n");
+    let zoo = |id, host| format!("server.{id}={host}:2888:3888\n");
     let roles = |id, _| format!("process.roles=broker,controller\nnode.id={id}\n");
     for (rest, expected) in [
         (String::new(), [Yes, Depends]),
         ("zookeeper.connect=a:2181,b:2181,c:2181".into(), [Yes, Depends]),
+        (each(&listener, "abc") + "zookeeper.connect=a:2181,b:2181,c:2181/kafka", [Yes, No]),
+        (each(&listener, "xyz") + "zookeeper.connect=a:2181,b:2181,c:2181", [Yes, Yes]),
+        (each(&listener, "abc") + "zookeeper.connect=a:2181/kafka", [Depends, Depends]),
+        (each(&listener, "abc") + "zookeeper.connect=localhost:2181", [Depends, Depends]),
+        (
+            each(&listener, "abc") + "zookeeper.connect=a:2181\ntickTime=2000\n" + &each(&zoo, "abc"),
+            [Yes, No],
+        ),
+        (each(&listener, "abc") + &each(&zoo, "ax") + "server.3=y:2888:3888:observer", [No, No]),
         (COMBINED.into(), [Yes, No]),
         ("LeaderId: 1\nCurrentVoters: [1]".into(), [No, No]),
         (DEDICATED.into(), [Yes, Depends]),
@@ -125,6 +135,10 @@ fn unknown_facts_make_a_result_depend() {
         (text.replace("Count: 1", "Count: 2"), "other-partitions"),
         (text.replace("Isr: 1,2,3", "Isr: 1,2,3\tAdding Replicas: 3\tRemoving Replicas: 2"), "reassignment"),
         (format!("{text}acks=1\nacks=-1"), "conflict:acks"),
+        (format!("{text}acks=all\nrequest.required.acks=1"), "conflict:acks"),
+        (format!("{text}request.required.acks=0"), "unused:acks"),
+        (format!("{text}server.1=a:2888:3888\nweight.1=2"), "unread-lines"),
+        (format!("{text}NodeId LogEndOffset\n7 0 900 1 1 Follower"), "lagging-controller:7"),
         (topic("t", &format!("{UNCLEAN}=true"), &["1,2,3/1"]), "stopped-brokers"),
     ] {
         assert!(read(&changed).assumptions.contains(&id.into()), "{id}");
@@ -234,5 +248,30 @@ fn the_tolerance_matches_an_exhaustive_search() {
                 "{voters} {rest}"
             );
         }
+    }
+}
+
+#[test]
+fn an_undescribed_internal_topic_with_few_replicas_is_an_assumption() {
+    for (name, is_assumed) in [("t", true), ("__consumer_offsets", false)] {
+        let cluster = read(&(topic(name, "", &["1"]) + "offsets.topic.replication.factor=1"));
+        assert_eq!(cluster.assumptions.contains(&"internal-topics".into()), is_assumed);
+    }
+}
+
+#[test]
+fn an_oversized_cluster_keeps_its_weakest_partitions() {
+    for count in [70, 2_100] {
+        let replicas = |n| {
+            if count == 70 {
+                format!("1,{}", n + 3)
+            } else {
+                format!("1,{},{},{}", 3 + n % 13, 20 + n % 14, 40 + n % 15)
+            }
+        };
+        let all: Vec<_> = (0..count).map(replicas).chain(["2".into()]).collect();
+        let text = topic("t", "", &all.iter().map(String::as_str).collect::<Vec<_>>());
+        assert!(notes(&text).contains("`--topic`"));
+        assert_eq!([writes(&text, "broker-2"), writes(&text, "broker-3")], [No, Depends]);
     }
 }

@@ -2,13 +2,12 @@
 //!
 //! No message quotes a line, because the input has addresses and may have passwords.
 
-use super::properties;
+use super::{facts, properties};
 use crate::scenario::{Found, Refusal, words};
 use crate::survive::input::lists::Lists;
 use crate::survive::input::settings::refuse;
 use crate::survive::input::source::{Line, lines};
 use crate::survive::input::{Report, json, names};
-use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -90,7 +89,7 @@ pub(in crate::survive) fn voters(text: &str, report: &mut Report) -> Result<Vec<
             while let Some(row) = rest.next_if(|next| replica(next.text).is_some()) {
                 report.account(row);
                 if let Some((id, lag)) = replica(row.text).filter(|_| !row.text.ends_with("Observer")) {
-                    check_lag(row, lag, report);
+                    check_lag(row, Some(id), lag, report);
                     voters.push((id, String::new()));
                 }
             }
@@ -117,13 +116,14 @@ fn account_context(line: Line<'_>, report: &mut Report) {
         report.account(line);
     }
     if label == "MaxFollowerLag" {
-        check_lag(line, rest, report);
+        check_lag(line, None, rest, report);
     }
 }
 
-fn check_lag(line: Line<'_>, lag: &str, report: &mut Report) {
+fn check_lag(line: Line<'_>, id: Option<u64>, lag: &str, report: &mut Report) {
     if lag.trim().parse::<u64>().is_ok_and(|lag| lag > LAG_MAX) {
-        report.assume(&UNUSED, "MaxFollowerLag");
+        let id = id.filter(|id| *id <= PUBLIC_ID_MAX).map(|id| id.to_string());
+        report.assume(&facts::LAGGING, &id.unwrap_or_default());
         report.notes.push(words!(
             "Line {line}: a controller is far behind the leader, so it may be down.",
             line = line.number

@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::kraft);
 
+pub(super) mod facts;
 pub(super) mod import;
 pub(super) mod properties;
 
@@ -16,6 +17,7 @@ use crate::survive::model::{Attribute, Cluster};
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         attributes: &[Attribute::Learner],
+        facts: &[facts::LAGGING],
         ..Profile::new("kraft", "KRaft", Design::Election, new_rule, recovery)
     },
     formats: &[Format::new(12, Sign::Line(import::is_config), import::read)],

@@ -31,7 +31,7 @@ pub(in crate::survive) fn read<'a>(text: &'a str, report: &mut Report) -> Vec<Pr
     all
 }
 
-fn property(line: Line<'_>) -> Option<Property<'_>> {
+pub(in crate::survive) fn property(line: Line<'_>) -> Option<Property<'_>> {
     let (key, value) =
         line.text.trim_start_matches("export ").trim_start_matches("- ").split_once(['=', ':'])?;
     let variable = key.trim().strip_prefix("KAFKA_").map(|rest| rest.trim_start_matches("CFG_"));

@@ -17,6 +17,7 @@ pub(super) const ALL: &[Fact] = &[
     LOCAL_SETTINGS,
     SYNC_STANDBYS,
     LAG,
+    STREAMING,
     STORE_HOSTS,
     SMALL_STORE,
     STORE_MEMBERS,
@@ -44,7 +45,7 @@ pub(super) const SETTING: Fact = Fact {
     alternatives: with_other_values,
     ..Fact::new("setting", phrases::name, |name| {
         words!(
-            "`{name}` is assumed to have its default value. Add the output of `patronictl show-config`.",
+            "`{name}` is assumed to have its default value. Add the complete output of `patronictl show-config`, including `ttl` or `loop_wait`.",
             name
         )
     })
@@ -95,6 +96,22 @@ pub(super) const LAG: Fact = Fact {
         |name| {
             words!(
                 "The lag of {name} is assumed to be within `maximum_lag_on_failover`. The member list does not show it precisely enough, so check `pg_stat_replication`.",
+                name
+            )
+        },
+    )
+};
+
+const STREAMING_ID: &str = "streaming";
+
+pub(super) const STREAMING: Fact = Fact {
+    alternatives: without_doubtful_standbys,
+    ..Fact::new(
+        STREAMING_ID,
+        |name| words!("whether {name} is streaming", name),
+        |name| {
+            words!(
+                "{name} is assumed to stream from the primary, but its state, timeline or tags suggest otherwise. Check `pg_stat_replication` on the primary.",
                 name
             )
         },
@@ -246,6 +263,17 @@ fn with_other_values(cluster: &Cluster, name: &str) -> Vec<Cluster> {
         .filter(|value| *value != current)
         .map(|value| cluster.with_option(name, value.clone()))
         .collect()
+}
+
+/// The cluster without all standbys that may not be streaming, because one cause often affects several.
+fn without_doubtful_standbys(cluster: &Cluster, _: &str) -> Vec<Cluster> {
+    let mut other = cluster.clone();
+    let primary = cluster.nodes.iter().position(|node| node.started && !node.arbiter);
+    let names = cluster.assumptions.iter().filter_map(|id| id.strip_prefix(STREAMING_ID)?.strip_prefix(':'));
+    for node in names.flat_map(|name| servers_named(cluster, name)).filter(|node| Some(*node) != primary) {
+        (other.nodes[node].started, other.nodes[node].sync) = (false, false);
+    }
+    vec![other]
 }
 
 /// The cluster if its primary and a standby are among the servers that the input does not mention.

@@ -53,7 +53,17 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         // This rank is below etcd's, because the input may include the member list of the store.
         ..Format::new(2, Sign::Line(import::has_members), import::read)
     }],
-    changes: &[],
+    changes: &[
+        "pause",
+        "resume",
+        "edit config",
+        "switchover",
+        "failover",
+        "alter system",
+        "member add",
+        "member remove",
+        "member promote",
+    ],
     deployment: super::Deployment {
         keywords: &["patroni", "spilo", "zalan.do", "crunchydata", "perconapg", "stackgres"],
         commands: &["patronictl list", "patronictl show-config"],

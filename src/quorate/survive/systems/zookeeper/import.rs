@@ -55,7 +55,7 @@ impl Property<'_> {
 type Numbered<'a> = BTreeMap<u64, &'a Property<'a>>;
 
 /// Whether a text has a setting that only ZooKeeper has.
-pub(super) fn is_config(text: &str) -> bool {
+pub(in crate::survive::systems) fn is_config(text: &str) -> bool {
     lines(text).any(|line| {
         let key = split(line.text).0;
         key.strip_prefix("server.").is_some_and(|id| id.parse::<u64>().is_ok())
@@ -122,6 +122,26 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         format!("server.{}", if are_small { ids[index] } else { index as u64 + 1 })
     });
     Ok(Cluster::new(System::ZooKeeper, nodes))
+}
+
+/// The hosts of the voters, for a system that depends on the ensemble. Flags whatever a simple majority cannot express.
+pub(in crate::survive::systems) fn voter_hosts(text: &str, report: &mut Report) -> Vec<String> {
+    let mut servers = BTreeMap::new();
+    for own in last_file(properties(text, report), report) {
+        let is_used = match own
+            .key
+            .strip_prefix("server.")
+            .and_then(|id| id.parse::<u64>().ok())
+            .zip(server(&own).ok())
+        {
+            Some((id, node)) => *servers.entry(id).or_insert_with(|| node.clone()) == node,
+            None => !own.is_numbered() && !["oraclePath", "dynamicConfigFile"].contains(&own.key.as_str()),
+        };
+        if !is_used {
+            report.flag(own.line);
+        }
+    }
+    servers.into_values().filter(|node| !node.learner).map(|node| node.name).collect()
 }
 
 /// The properties without the ensembles of all files but the last. A file ends at a prompt, or where one of the keys

@@ -3,7 +3,7 @@
 crate::model::translations!(crate::survive::systems::zookeeper);
 
 mod facts;
-mod import;
+pub(super) mod import;
 mod rule;
 mod run;
 

@@ -4,7 +4,7 @@ use super::yaml::{self, Block};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
 use crate::survive::input::settings::refuse;
-use crate::survive::input::source::Line;
+use crate::survive::input::source::{Line, lines};
 
 /// The top-level keys of `patroni.yml`, apart from `postgresql`.
 const LOCAL: &str = "scope name namespace log restapi ctl bootstrap watchdog tags citus etcd etcd3 consul zookeeper \
@@ -59,6 +59,9 @@ impl<'a> File<'a> {
         for entry in &block.entries {
             entry.flatten(&mut |path, value| {
                 if !["", "null", "~", "{}"].contains(&value) {
+                    // PostgreSQL ignores the case of parameter names.
+                    let path =
+                        if path.contains("postgresql.parameters.") { path.to_lowercase() } else { path };
                     self.settings.push(Setting { line: entry.line, path, value: value.into() });
                 }
             });
@@ -68,7 +71,7 @@ impl<'a> File<'a> {
 
 #[derive(Default)]
 pub(super) struct Files<'a> {
-    /// The output of `patronictl show-config`.
+    /// The output of `patronictl show-config`, or a part of it.
     pub dynamic: Option<File<'a>>,
     /// Each `patroni.yml`.
     pub local: Vec<File<'a>>,
@@ -90,12 +93,26 @@ pub(super) fn has_local(text: &str) -> bool {
 pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Files<'a>, Refusal> {
     let (mut blocks, mut files) = (yaml::blocks(text), Files::default());
     if let Some(block) = blocks.iter().find(|block| is_in(NESTED, block.key)) {
-        return Err(refuse(block.lines[0], words!("indented below its parent key, as in the original YAML")));
+        report.flag(block.lines[0]);
+        report.notes.push(words!(
+            "Line {line}: this key belongs below another key. Paste the YAML with its original indentation.",
+            line = block.lines[0].number
+        ));
     }
+    // A comment that mentions a failover is not a command at a root prompt.
+    let is_command =
+        |text: &str| ["patronictl", "etcdctl", "psql", "curl"].iter().any(|tool| text.contains(tool));
+    lines(text)
+        .filter(|line| line.text.starts_with('#') && !is_command(line.text))
+        .for_each(|line| report.account(line));
     blocks.retain(|block| [LOCAL, TIMEOUTS, DYNAMIC].iter().any(|list| is_in(list, block.key)));
     blocks.iter().flat_map(|block| &block.lines).for_each(|line| report.account(*line));
-    let pasted: Vec<_> =
-        blocks.chunk_by(|a, b| report.file_of(a.lines[0]) == report.file_of(b.lines[0])).collect();
+    let prompts: Vec<_> = lines(text)
+        .filter(|line| line.is_prompt() && yaml::pair(line.text).is_none() && !line.text.starts_with('-'))
+        .collect();
+    let origin =
+        |line: Line<'_>| (report.file_of(line), prompts.partition_point(|own| own.number < line.number));
+    let pasted: Vec<_> = blocks.chunk_by(|a, b| origin(a.lines[0]) == origin(b.lines[0])).collect();
     for blocks in pasted {
         files.add(blocks, report);
     }
@@ -107,6 +124,11 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Files<'a>, 
 }
 
 impl<'a> Files<'a> {
+    /// Whether the whole dynamic configuration was pasted, so that an absent setting has its default.
+    pub fn is_complete(&self) -> bool {
+        self.dynamic.iter().flat_map(|file| &file.keys).any(|key| is_in(TIMEOUTS, key))
+    }
+
     /// Adds the blocks of one pasted text. A repeated key starts another file.
     fn add(&mut self, blocks: &[Block<'a>], report: &mut Report) {
         let runs: Vec<_> = blocks.chunk_by(|a, b| is_local(a) == is_local(b)).collect();
@@ -126,6 +148,10 @@ impl<'a> Files<'a> {
                 } else if is_dynamic {
                     self.dynamic.get_or_insert_default().add(block);
                 } else {
+                    // At either end of the file, this could also be a part of the dynamic configuration.
+                    if !is_inside {
+                        report.flag(block.lines[0]);
+                    }
                     report.notes.push(words!("Line {line}: `{name}` was not used, because it appears to be at the top level of `patroni.yml`, where Patroni ignores it.", line, name = block.key));
                 }
             }

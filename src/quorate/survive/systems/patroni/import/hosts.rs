@@ -4,12 +4,12 @@ use super::super::facts;
 use super::files::{File, Files};
 use super::list::Row;
 use crate::scenario::Refusal;
+use crate::survive::input::hosts::{self, host, kind};
 use crate::survive::input::settings::switch;
 use crate::survive::input::{Report, names};
 use crate::survive::model::Member;
 use crate::survive::model::facts::UNUSED;
 use crate::survive::systems::etcd;
-use std::net::IpAddr;
 
 /// The settings that contain addresses of the store.
 const ENDPOINTS: [&str; 11] = [
@@ -25,39 +25,6 @@ const ENDPOINTS: [&str; 11] = [
     "consul.host",
     "consul.url",
 ];
-
-/// The host part of an address or URL.
-fn host(address: &str) -> String {
-    let rest = address
-        .rsplit("://")
-        .next()
-        .and_then(|rest| rest.rsplit('@').next()?.split('/').next())
-        .unwrap_or_default();
-    let is_bare = rest.ends_with(']') || rest.parse::<IpAddr>().is_ok();
-    let host = rest
-        .rsplit_once(':')
-        .filter(|_| !is_bare)
-        .map_or(rest, |(host, _)| host)
-        .trim_matches(['[', ']', '.']);
-    match host.parse::<IpAddr>().map_or_else(|_| host.to_lowercase(), |ip| ip.to_string()).as_str() {
-        "127.0.0.1" | "::1" => "localhost".into(),
-        "0.0.0.0" | "::" => String::new(),
-        host => host.into(),
-    }
-}
-
-/// Only hosts of the same kind can be told apart.
-#[derive(PartialEq)]
-enum Kind {
-    Local,
-    Ip { is_v4: bool },
-    Name,
-}
-
-fn kind(host: &str) -> Kind {
-    let name = if host == "localhost" { Kind::Local } else { Kind::Name };
-    host.parse::<IpAddr>().map_or(name, |ip| Kind::Ip { is_v4: ip.is_ipv4() })
-}
 
 /// What is known about the machine of a node.
 struct Machine {
@@ -76,12 +43,10 @@ impl Machine {
     }
 
     fn is_same(&self, other: &Self) -> bool {
-        let is_short = |short: &str, full: &str| {
-            kind(full) == Kind::Name && full.strip_prefix(short).is_some_and(|domain| domain.starts_with('.'))
-        };
-        self.hosts.iter().chain([&self.name]).filter(|a| !a.is_empty()).any(|a| {
-            other.hosts.iter().chain([&other.name]).any(|b| a == b || is_short(a, b) || is_short(b, a))
-        })
+        self.hosts
+            .iter()
+            .chain([&self.name])
+            .any(|a| other.hosts.iter().chain([&other.name]).any(|b| hosts::is_same(a, b)))
     }
 
     fn is_comparable(&self, other: &Self) -> bool {

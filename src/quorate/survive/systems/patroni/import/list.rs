@@ -2,6 +2,7 @@
 
 use super::yaml;
 use crate::scenario::{Refusal, words};
+use crate::survive::input::lists::replaces;
 use crate::survive::input::settings::refuse;
 use crate::survive::input::source::{Line, lines};
 use crate::survive::input::{Report, json};
@@ -39,9 +40,17 @@ impl Row<'_> {
 
 pub(super) struct List<'a> {
     pub start: Line<'a>,
+    /// The cluster name above the table.
+    title: &'a str,
     pub rows: Vec<Row<'a>>,
     /// Whether the cluster is in maintenance mode. Only the table format shows this.
     pub is_paused: Option<bool>,
+}
+
+impl List<'_> {
+    fn cluster(&self) -> Option<&str> {
+        [self.rows.first()?.get("Cluster"), self.title].into_iter().find(|name| !name.is_empty())
+    }
 }
 
 /// The cells between bars or tabs, with single spaces.
@@ -73,7 +82,9 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<(Option<Lis
     let (all, mut rest): (Vec<_>, Vec<_>) = (lines(text).collect(), text.lines().collect());
     let (mut lists, mut index): (Vec<List<'a>>, _) = (Vec::new(), 0);
     while let Some(&start) = all.get(index) {
-        let (mut list, tail) = (List { start, rows: Vec::new(), is_paused: None }, &all[index..]);
+        let above = all[index.saturating_sub(1)].text.split_once("luster: ");
+        let title = above.and_then(|(_, rest)| rest.split_whitespace().next()).unwrap_or_default();
+        let (mut list, tail) = (List { start, title, rows: Vec::new(), is_paused: None }, &all[index..]);
         let is_json = start.text.starts_with("[{") || start.text == "[";
         let words = single_spaced(start.text);
         let used = if is_header(start.text) {
@@ -100,11 +111,20 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<(Option<Lis
         index += tail.iter().take_while(|line| line.number <= used.last().unwrap_or(&start).number).count();
         lists.extend((is_header(start.text) || !list.rows.is_empty()).then_some(list));
     }
-    if let [_, .., last] = &lists[..] {
-        report.notes.push(words!(
-            "Line {line}: the input has several member lists, and only this last one is used.",
-            line = last.start.number
-        ));
+    if let Some((last, earlier)) = lists.split_last() {
+        let differs = |list: &&List<'_>| {
+            list.is_paused != last.is_paused
+                || list.rows.iter().map(|row| &row.cells).ne(last.rows.iter().map(|row| &row.cells))
+        };
+        if let Some(other) = earlier.iter().find(differs) {
+            replaces(last.start.number, other.start.number, report);
+        }
+        // The rest of the input could describe either cluster.
+        for other in
+            earlier.iter().filter(|list| list.cluster().zip(last.cluster()).is_some_and(|(a, b)| a != b))
+        {
+            report.flag(other.start);
+        }
     }
     Ok((lists.pop(), rest.join("\n")))
 }
@@ -170,8 +190,9 @@ impl<'a> List<'a> {
         let indent = |line: Line<'_>| untrimmed[line.number - 1].find(|c: char| !c.is_whitespace());
         let (mut used, outer) = (Vec::new(), indent(self.start));
         for &line in lines {
-            if line.text.starts_with("- Cluster:") {
-                self.rows.push(Row { line, cells: Vec::new() });
+            if let Some(name) = line.text.strip_prefix("- Cluster:") {
+                self.rows
+                    .push(Row { line, cells: vec![("Cluster".into(), yaml::unquoted(name.trim()).into())] });
             } else if let Some(row) = self.rows.last_mut().filter(|_| indent(line) > outer) {
                 let column = line.text.split_once(':').filter(|_| line.text.starts_with(char::is_uppercase));
                 let (name, value) = column.unwrap_or(("Tags", line.text));

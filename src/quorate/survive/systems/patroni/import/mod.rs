@@ -14,9 +14,8 @@ use super::standbys::select;
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::settings::refuse;
-use crate::survive::input::source::whole;
+use crate::survive::input::source::{refuse_line, whole};
 use crate::survive::input::{Report, names};
-use crate::survive::model::facts::{UNUSED, UNUSED_FOR_FAILOVER};
 use crate::survive::model::{Cluster, Member, System};
 use files::Files;
 use list::{List, Row};
@@ -50,7 +49,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     hosts::place(&mut nodes, &rows, &files, &rest, report)?;
     let mut cluster = Cluster::new(System::Patroni, nodes);
     options::read(&mut cluster, &rows, &shown, &files, report)?;
-    options::assume_unused(&files, report);
+    options::assume_unused(&files, &rows, report);
     if is_listed {
         assume_about_standbys(&mut cluster, &rows, report)?;
     }
@@ -78,6 +77,12 @@ fn leader_first(List { start, mut rows, .. }: List<'_>) -> Result<Vec<Row<'_>>, 
     for (index, row) in rows.iter().enumerate() {
         if row.name().is_empty() || rows[..index].iter().any(|other| other.name() == row.name()) {
             return Err(refuse(row.line, words!("a member with a unique name")));
+        } else if row.get("Role") == "Standby Leader" {
+            return Err(refuse_line(
+                row.line.number,
+                words!("a member of the primary cluster"),
+                words!("the leader of a standby cluster, which accepts no writes"),
+            ));
         } else if Some(index) != leader && !server(row).sync && !["Replica", ""].contains(&row.get("Role")) {
             return Err(refuse(
                 row.line,
@@ -106,13 +111,20 @@ fn add_files<'a>(rows: &mut Vec<Row<'a>>, files: &Files<'a>, report: &mut Report
             check_size(rows.len())?;
             report.assume(&facts::MEMBERS, "");
         }
-        let tags = file
-            .settings
-            .iter()
-            .filter_map(|own| Some(format!("{}: {}", own.path.strip_prefix("tags.")?, own.value)));
-        match rows.iter_mut().rfind(|row| row.name() == name) {
-            Some(row) => row.cells.extend(tags.map(|tag| ("Tags".into(), tag))),
-            None => report.notes.push(words!("Line {line}: this `patroni.yml` does not name a listed member, so it adds no server or tags.", line = line.number)),
+        let tags = file.settings.iter().filter_map(|own| Some((own.path.strip_prefix("tags.")?, own)));
+        if let Some(row) = rows.iter_mut().rfind(|row| row.name() == name) {
+            row.cells.extend(tags.map(|(tag, own)| ("Tags".into(), format!("{tag}: {}", own.value))));
+            continue;
+        }
+        report.notes.push(words!(
+            "Line {line}: this `patroni.yml` does not name a listed member, so it adds no server or tags.",
+            line = line.number
+        ));
+        for (tag, own) in tags {
+            let is_flag = ["nofailover", "nosync", "nostream", "replicatefrom"].contains(&tag);
+            if is_flag && is_set(&own.value) || tag.ends_with("_priority") {
+                report.flag(own.line);
+            }
         }
     }
     if rows.is_empty() {
@@ -173,19 +185,22 @@ fn assume_about_standbys(
     if expected != select(&cluster.nodes, &|node| node.sync) {
         report.assume(&facts::SYNC_STANDBYS, "");
     }
-    let (limit, indirect) =
-        (u64::from(rule.max_lag_bytes), if rule.waits() { &UNUSED } else { &UNUSED_FOR_FAILOVER });
+    let limit = u64::from(rule.max_lag_bytes);
+    // Older versions list a streaming standby as `running`.
+    let shows_streaming = rows.iter().any(|row| {
+        ["streaming", FROM_ARCHIVE].contains(&row.get("State")) || !row.get("Receive Lag").is_empty()
+    });
     for (row, node) in rows.iter().zip(&mut cluster.nodes).skip(1).filter(|(_, node)| node.started) {
         if node.priority > 0.0 && (row.lag_mb().is_none() || node.lag.abs_diff(limit) < MB / 2) {
             node.lag = node.lag.min(limit);
             report.assume(&facts::LAG, &node.name);
         }
-        // A standby that does not stream from the primary matters only if it could be promoted or be waited for.
-        if node.priority > 0.0 || rule.waits() {
-            let tags =
-                ["nostream", "replicatefrom"].into_iter().filter(|tag| row.tag(tag).is_some_and(is_set));
-            tags.chain((row.get("State") == FROM_ARCHIVE).then_some(FROM_ARCHIVE))
-                .for_each(|name| report.assume(indirect, name));
+        let timelines = [row.get("TL"), rows[0].get("TL")];
+        if shows_streaming && row.get("State") != "streaming"
+            || !timelines.contains(&"") && timelines[0] != timelines[1]
+            || ["nostream", "replicatefrom"].iter().any(|tag| row.tag(tag).is_some_and(is_set))
+        {
+            report.assume(&facts::STREAMING, &node.name);
         }
     }
     Ok(())

@@ -79,10 +79,9 @@ pub(super) fn read(
         }
         let is_parameter = [StandbyNames::OPTION, "synchronous_commit"].contains(&name);
         let path = if is_parameter { format!("postgresql.parameters.{name}") } else { name.to_owned() };
-        let common = match &files.dynamic {
-            Some(file) => file.get(&path),
-            None => files.local.iter().find_map(|file| file.get(&format!("bootstrap.dcs.{path}"))),
-        };
+        let dynamic = files.dynamic.as_ref().and_then(|file| file.get(&path));
+        let initial = files.local.iter().find_map(|file| file.get(&format!("bootstrap.dcs.{path}")));
+        let common = dynamic.or(initial.filter(|_| !files.is_complete()));
         let local = files.local.iter().find_map(|file| file.get(&path)).filter(|_| is_parameter);
         let setting = local.or(common);
         let differs = |other: Option<&Setting<'_>>| other.map(Setting::text) != setting.map(Setting::text);
@@ -103,7 +102,7 @@ pub(super) fn read(
             report.assume(&UNUSED, name);
         }
         let mut found = setting.map(|own| value(name, own, cluster, rows, report)).transpose()?.flatten();
-        let is_current = files.dynamic.is_some() || local.is_some();
+        let is_current = files.is_complete() || local.or(dynamic).is_some();
         match shown(name) {
             Some(shown) if shown == false || shown == "off" || shown == 1 => {
                 found = found.filter(|_| is_current)
@@ -124,16 +123,20 @@ pub(super) fn read(
 }
 
 /// Records the settings that could change a result, but that the rule does not model.
-pub(super) fn assume_unused(files: &Files<'_>, report: &mut Report) {
+pub(super) fn assume_unused(files: &Files<'_>, rows: &[Row<'_>], report: &mut Report) {
+    let is_complete = files.is_complete();
+    let has_timelines = rows.iter().all(|row| !row.get("TL").is_empty() || !super::server(row).started);
     for setting in files.local.iter().chain(&files.dynamic).flat_map(|file| &file.settings) {
         let path = match setting.path.strip_prefix("bootstrap.dcs.") {
-            Some(_) if files.dynamic.is_some() => continue,
+            Some(_) if is_complete => continue,
             initial => initial.unwrap_or(&setting.path),
         };
         let (name, is_off) = (path.rsplit('.').next().unwrap_or(path), switch(&setting.value) == Some(false));
         match name {
             "fsync" if is_off => report.assume(&UNUSED_FOR_DATA, name),
             _ if is_off || setting.text() == "-1" => {}
+            // A standby on another timeline has its own assumption.
+            "check_timeline" if has_timelines => {}
             "check_timeline" | "pre_promote" | "recovery_min_apply_delay" | "maximum_lag_on_syncnode" => {
                 report.assume(&UNUSED_FOR_FAILOVER, name)
             }

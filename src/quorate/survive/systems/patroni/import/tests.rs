@@ -56,7 +56,10 @@ fn the_leader_comes_first_and_the_settings_are_used() {
     let options = cluster(PATRONI).options;
     assert!(options["synchronous_mode"] == "on" && options["failsafe_mode"] == true && options["ttl"] == 20);
     assert_eq!(notes(PATRONI), "");
-    assert!(notes(&PATRONI.repeat(2)).contains("only this last one is used"));
+    assert!(notes(&(list(PLAIN, PLAIN) + PATRONI)).contains("replaces the list on line 1"));
+    assert!(
+        format!("{:?}", refusal(&PATRONI.replace("Leader", "Standby Leader"))).contains("standby cluster")
+    );
     for (old, new, path) in [
         ("Leader", "Standby Leader", "line 5"),
         ("Leader", "Replica", "line 2"),
@@ -96,7 +99,7 @@ fn tags_lag_and_maintenance_mode_prevent_a_failover() {
         ("Replica | 64 |", "maximum_lag_on_failover: 99000000", "fails over"),
         ("Replica | 1 |", "", "depends on the lag of b"),
         ("Replica | unknown |", "", "depends on the lag of b"),
-        ("Replica | 0 | nostream: true", "", "depends on nostream"),
+        ("Replica | 0 | nostream: true", "", "depends on whether b is streaming"),
         (PLAIN, "check_timeline: true", "depends on check_timeline"),
         (PLAIN, "pause: true", "stops"),
     ] {
@@ -178,7 +181,7 @@ fn patroni_yml_has_only_the_initial_settings() {
     check(&format!("{table}{file}"), &[("store", "depends on failsafe_mode"), ("a", "stops")]);
     check(&format!("{table}{file}ttl: 30"), &[("store", "stops")]);
     assert!(notes(&format!("{table}{file}synchronous_mode: true")).contains("Patroni ignores it"));
-    assert_eq!(refusal(&file.replace("  ", "")).path, "line 4");
+    assert!(notes(&file.replace("  ", "")).contains("Line 4: this key belongs below"));
     assert_eq!(refusal(&format!("{file}scope: y")).path, "line 7");
 }
 
@@ -196,5 +199,64 @@ fn failsafe_mode_is_offered_and_needs_every_member() {
     for (losses, verdict) in [("b e1,e2", "keeps writing"), ("x..y e1,e2", "stops"), ("x..y a,c", "may stop")]
     {
         assert_eq!(after(&cluster, losses).0, verdict, "{losses}");
+    }
+}
+
+const STRICT: &str = "synchronous_mode: true\nsynchronous_mode_strict: true";
+
+#[test]
+fn a_standby_that_may_not_stream_matters_only_when_it_is_needed() {
+    let doubt = "depends on whether c is streaming";
+    let in_state = |state| paste(SYNC, PLAIN, STRICT).replace("streaming | Replica", state);
+    for text in [
+        in_state("running | Replica"),
+        in_state("in archive recovery | Replica"),
+        paste(SYNC, "Replica | 0 | replicatefrom: b", STRICT),
+    ] {
+        check(&text, &[("b", doubt), ("c", "keeps writing")]);
+    }
+    for (timeline, verdict) in [(5, "fails over"), (3, "depends on whether b is streaming")] {
+        let standby = format!("Replica | 0 | {timeline}");
+        let text = paste(&standby, &standby, "check_timeline: true").replace("streaming", "running");
+        check(&text.replace("Tags", "TL").replace("Leader | |", "Leader | | 5"), &[("a", verdict)]);
+    }
+}
+
+#[test]
+fn a_fragment_settles_only_its_own_settings() {
+    let text = list(SYNC, PLAIN) + &etcd("10.0.1.");
+    check(&format!("{text}synchronous_mode: true"), &[("b,c", "depends on synchronous_mode_strict")]);
+    let text = format!("{text}ttl: 30\nscope: x\nname: b\n");
+    check(&format!("{text}$ patronictl show-config | grep sync\n{STRICT}"), &[("b,c", "no writes")]);
+    check(&format!("{text}{STRICT}"), &[("b,c", "depends on unrecognised lines")]);
+}
+
+#[test]
+fn unused_lines_that_could_decide_a_result_are_assumptions() {
+    for (rest, verdict) in [
+        ("$ patronictl -c p.yml pause", "depends on the effect of “pause”"),
+        ("# patronictl edit-config", "depends on the effect of “edit config”"),
+        ("# failover settings", "fails over"),
+        ("tags:\n  nofailover: true", "depends on unrecognised lines"),
+        ("tags:\n  nofailover: false", "fails over"),
+        (&format!("slots:\n  {}_: 1", "x".repeat(64)), "depends on unrecognised lines"),
+    ] {
+        check(&paste(PLAIN, PLAIN, rest), &[("a", verdict)]);
+    }
+    let two = format!("+ Cluster: x +\n{}+ Cluster: y +\n{}", list(PLAIN, PLAIN), paste(PLAIN, PLAIN, ""));
+    check(&two, &[("a", "depends on unrecognised lines")]);
+}
+
+#[test]
+fn parameter_names_ignore_case() {
+    check(&paste(PLAIN, PLAIN, &names("b").replace("sync", "Sync")), &[("b", "no writes")]);
+}
+
+#[test]
+fn a_json_member_list_completes_an_older_format() {
+    let json = r#"{"members":[{"name":"e","peerURLs":["http://10.0.1.1:2380"]}]}"#;
+    for (host, verdict) in [("10.0.1.1", "fails over"), ("10.0.1.2", "depends")] {
+        let old = format!("1a: name=e peerURLs=http://{host}:2380 clientURLs=http://{host}:2379");
+        check(&format!("{}ttl: 30\n{old}\n{json}", list(PLAIN, PLAIN)), &[("a", verdict)]);
     }
 }

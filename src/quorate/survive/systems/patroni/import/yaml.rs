@@ -4,6 +4,8 @@ use crate::survive::input::source::Line;
 
 /// The maximum nesting depth that is tracked.
 const DEPTH_MAX: usize = 12;
+/// The maximum length of a key, which is repeated in the path of every setting below it.
+const KEY_MAX: usize = 64;
 
 /// A key with its value, or a list item under the key of its list.
 pub(super) struct Entry<'a> {
@@ -29,7 +31,8 @@ pub(super) fn unquoted(text: &str) -> &str {
 pub(super) fn pair(text: &str) -> Option<(&str, &str)> {
     let (key, value) = text.split_once(':')?;
     let name = unquoted(key.trim());
-    let is_key = !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-.<".contains(c));
+    let is_key = (1..=KEY_MAX).contains(&name.len())
+        && name.chars().all(|c| c.is_alphanumeric() || "_-.<".contains(c));
     (is_key && (value.is_empty() || value.starts_with([' ', '\t']) || key.ends_with('"')))
         .then(|| (name, value.trim()))
 }

@@ -1,0 +1,62 @@
+//! Compares addresses to find the nodes that share a machine.
+
+use std::net::IpAddr;
+
+/// The host part of an address or URL. It is empty for a wildcard or a template.
+pub(in crate::survive) fn host(address: &str) -> String {
+    let rest = address
+        .rsplit("://")
+        .next()
+        .and_then(|rest| rest.rsplit('@').next()?.split('/').next())
+        .unwrap_or_default();
+    let is_bare = rest.ends_with(']') || rest.parse::<IpAddr>().is_ok();
+    let host = rest
+        .rsplit_once(':')
+        .filter(|_| !is_bare)
+        .map_or(rest, |(host, _)| host)
+        .trim_matches(['[', ']', '.']);
+    match host.parse::<IpAddr>().map_or_else(|_| host.to_lowercase(), |ip| ip.to_string()).as_str() {
+        "127.0.0.1" | "::1" => "localhost".into(),
+        "0.0.0.0" | "::" => String::new(),
+        _ if address.contains("${") || address.contains("{{") => String::new(),
+        host => host.into(),
+    }
+}
+
+/// Only hosts of the same kind can be told apart.
+#[derive(PartialEq)]
+pub(in crate::survive) enum Kind {
+    Local,
+    Ip { is_v4: bool },
+    Name,
+}
+
+pub(in crate::survive) fn kind(address: &str) -> Kind {
+    let host = host(address);
+    let name = if host == "localhost" { Kind::Local } else { Kind::Name };
+    host.parse::<IpAddr>().map_or(name, |ip| Kind::Ip { is_v4: ip.is_ipv4() })
+}
+
+/// Whether two addresses are known to be on one machine. A short name matches the same name with a domain.
+pub(in crate::survive) fn is_same(a: &str, b: &str) -> bool {
+    let is_short = |short: &str, full: &str| {
+        full.strip_prefix(short).is_some_and(|domain| domain.starts_with('.')) && kind(full) == Kind::Name
+    };
+    let (a, b) = (host(a), host(b));
+    !a.is_empty() && (a == b || is_short(&a, &b) || is_short(&b, &a))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_same;
+
+    #[test]
+    fn different_spellings_of_a_host_match() {
+        for (a, b) in [("db1", "DB1.corp:1"), ("::1", "localhost"), ("http://[fd00::0:1]:1/x", "fd00::1")] {
+            assert!(is_same(a, b) && is_same(b, a), "{a}");
+        }
+        for (a, b) in [("db1", "db10"), ("db.a", "db.b"), ("10", "10.0.0.1"), ("0.0.0.0", "0.0.0.0")] {
+            assert!(!is_same(a, b), "{a}");
+        }
+    }
+}

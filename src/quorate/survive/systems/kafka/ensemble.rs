@@ -1,0 +1,53 @@
+//! Finds the ZooKeeper servers of a Kafka cluster.
+
+use super::facts;
+use crate::survive::input::Report;
+use crate::survive::input::hosts::{Kind, host, is_same, kind};
+use crate::survive::input::source::Line;
+use crate::survive::systems::kraft::properties::{Property, property};
+use crate::survive::systems::zookeeper::import as zookeeper;
+use std::collections::BTreeSet;
+
+/// The hosts of the voters in `zoo.cfg`, or else those in the longest `zookeeper.connect`. An unknown host is empty.
+pub(super) fn read(text: &str, properties: &[Property<'_>], report: &mut Report) -> Vec<String> {
+    let rest: Vec<_> =
+        text.lines().map(|line| if may_be_zookeeper(line.trim()) { line } else { "" }).collect();
+    let rest = rest.join("\n");
+    let voters = if zookeeper::is_config(&rest) { zookeeper::voter_hosts(&rest, report) } else { Vec::new() };
+    let lists = properties
+        .iter()
+        .filter(|own| own.name == "zookeeper.connect")
+        .map(|own| (own.line, connected(&own.value)));
+    if let Some((line, listed)) =
+        lists.max_by_key(|(_, list)| list.len()).filter(|(_, list)| !list.is_empty())
+    {
+        if voters.is_empty() {
+            report.assume(&facts::ENSEMBLE, "");
+            return listed;
+        }
+        // The file may belong to another ensemble. Different names prove nothing, because they can be aliases.
+        let is_ip = |own: &str| matches!(kind(own), Kind::Ip { .. });
+        if listed.iter().all(|a| voters.iter().all(|b| is_ip(a) && is_ip(b) && !is_same(a, b))) {
+            report.flag(line);
+        }
+    }
+    voters.iter().map(|own| host(own)).collect()
+}
+
+/// Whether a line is an assignment, but not one of Kafka's properties.
+fn may_be_zookeeper(text: &str) -> bool {
+    let is_key = |key: &str| key.trim().chars().all(|c| c.is_ascii_alphanumeric() || c == '.');
+    text.split_once('=').is_some_and(|(key, _)| is_key(key)) && property(Line { number: 0, text }).is_none()
+}
+
+/// The hosts in `host:port,host:port/chroot`.
+fn connected(value: &str) -> Vec<String> {
+    let (addresses, mut seen) = (value.split(['/', '#']).next().unwrap_or_default(), BTreeSet::new());
+    addresses
+        .split(',')
+        .map(str::trim)
+        .filter(|own| !own.is_empty() && seen.insert(*own))
+        .take(super::NODES_MAX)
+        .map(host)
+        .collect()
+}
