@@ -69,7 +69,8 @@ impl Content {
             Some(Self::History)
         } else if !has_object && ["#s=", "#scenario="].iter().any(|start| head.contains(start)) {
             Some(if head.trim().contains([' ', ',', ';', '\t', '\n']) { Self::Links } else { Self::Link })
-        } else if survive::is_cluster(head) || survive::import(head).is_ok() {
+        } else if (page.is_none() || has_object) && survive::is_cluster(head) || survive::import(head).is_ok()
+        {
             Some(Self::Cluster)
         } else {
             page.filter(|_| !has_object).map(|_| Self::Page)

@@ -30,9 +30,19 @@ pub(super) fn kind(text: &str) -> Option<Words> {
     } else if has("services") && (has("image") || has("build") || has("environment")) {
         Some(words!("a Compose file"))
     } else {
-        (HELM_KEYS.into_iter().any(has) || has("replicas") && has("enabled"))
+        // Pages and programs can have one such key too.
+        let lower = text.to_lowercase();
+        let signs = HELM_KEYS.into_iter().filter(|key| has(key)).count()
+            + usize::from(has("replicas") && has("enabled"));
+        (signs > 1 || has("replicaCount") || signs == 1 && named_systems(&lower).next().is_some())
             .then(|| words!("a Helm values file"))
     }
+}
+
+/// The systems that a text in lower case mentions.
+fn named_systems(text: &str) -> impl Iterator<Item = System> {
+    let all = System::ALL.iter().rev().copied();
+    all.filter(|system| system.descriptor().deployment.keywords.iter().any(|word| text.contains(word)))
 }
 
 /// The lines outside top-level YAML entries, such as command output that was pasted with the file.
@@ -55,10 +65,8 @@ pub(super) fn refusal(text: &str) -> Option<Refusal> {
         let found = words!("{kind} for {name}, whose failover mechanism Quorate does not model", kind, name);
         return Some(whole(words!("the configuration of a supported system"), found));
     }
-    let is_named =
-        |system: &&System| system.descriptor().deployment.keywords.iter().any(|word| lower.contains(word));
     // A file may deploy several systems, such as a database and its store.
-    let advice = System::ALL.iter().rev().filter(is_named).map(|system| {
+    let advice = named_systems(&lower).map(|system| {
         let (name, id) = (system.name(), system.profile().id);
         let commands = system
             .descriptor()

@@ -129,6 +129,9 @@ fn messages_about_several_files_name_the_file_and_its_line() {
     let noted = both(ENSEMBLE, "\nquorum 3").expect("a cluster");
     assert!(noted.notes[0].get(Lang::En).starts_with("Line 2 of b.conf: "));
     assert!(noted.notes[0].get(Lang::Zh).starts_with("b.conf 第 2 行"));
+    let range = both(ENSEMBLE, "quorum 3\nquorum 4").expect("a cluster");
+    assert!(range.notes[0].get(Lang::En).starts_with("Line 1 to line 2 of b.conf: "));
+    assert!(range.notes[0].get(Lang::Zh).starts_with("b.conf 第 1 行至第 2 行"));
     assert_eq!(both(ENSEMBLE, "oraclePath=/x").unwrap_err().path, "line 1 of b.conf");
     assert_eq!(both(ENSEMBLE, "server.4=d:1:2").expect("a cluster").cluster.assumptions, ["last-list"]);
     assert_eq!(both(ENSEMBLE, &cluster(ZOO).to_text()).unwrap_err().path, "b.conf");
@@ -151,6 +154,41 @@ fn deployment_files_are_named_with_the_command_to_run() {
         assert!(message.contains(kind) && message.contains(advice), "{message}");
     }
     assert_eq!(summary(&format!("replicaCount: 3\n{SENTINEL}")), summary(SENTINEL));
+    let manifest =
+        format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  a: |\n    {}", SENTINEL.replace('\n', "\n    "));
+    assert_eq!(summary(&manifest), summary(SENTINEL));
     let compose = "services:\n  a:\n    image: kafka\n    environment:\n      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@a:9093,2@b:9093";
     assert_eq!((summary(compose), assumed(compose)), ("a 1, b 1".into(), String::new()));
+}
+
+#[test]
+fn the_longest_lines_of_several_files_are_not_taken_for_wrapped_lines() {
+    let file = |host, last| format!("bind 10.1.0.{host}\nlogfile /{}\n{last}\n", "x".repeat(71));
+    let texts = [
+        SENTINEL.into(),
+        file(2, "replica-priority 0"),
+        file(3, "replica-priority 0"),
+        file(1, "new-option 1"),
+    ];
+    for result in [import(&texts.concat()), import_files(&texts.map(|text| ("a".into(), text)))] {
+        let cluster = result.expect("a cluster").cluster;
+        assert_eq!(cluster.nodes.iter().filter(|node| node.priority == 0.0).count(), 2);
+        assert!(cluster.assumptions.contains(&"unread-lines".into()));
+    }
+}
+
+#[test]
+fn a_file_name_that_could_be_data_is_removed_only_if_it_repeats() {
+    let text = super::Files::new(&[("", "list:1:a\nlist:2:b\npostgresql.conf:\ndb:2888:3888")]).text;
+    assert_eq!(text, "a\nb\npostgresql.conf:\ndb:2888:3888\n");
+}
+
+#[test]
+fn banners_and_passed_health_checks_are_ignored() {
+    let text = format!(
+        "Last login: Mon Jun 2 08:30:11 2025 from 10.1.0.9\n{}a:2379 is healthy: took = 2ms",
+        ETCD[0]
+    );
+    assert_eq!(cluster(&text), cluster(ETCD[0]));
+    assert_ne!(assumed(&text.replace("healthy", "unhealthy")), assumed(ETCD[0]));
 }

@@ -40,9 +40,6 @@ const FILE_MAX: usize = 1 << 20;
 /// The number of bytes at the start of a file by which its format is recognised.
 const HEAD_MAX: usize = 1 << 18;
 
-/// From this number of full-width lines on, their equal length is not considered a coincidence.
-const WRAPS_MIN: usize = 3;
-
 /// A cluster that was read from a file.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -126,21 +123,31 @@ type Reading = (Cluster, Report, usize);
 
 /// Reads the text as it is, unless joining wrapped lines lets the importer understand more of it.
 fn read_unwrapped(files: &Files) -> Result<Reading, Refusal> {
-    let (original, numbers) = (read(&files.text, files), &files.continuations);
+    let (original, mut numbers) = (read(&files.text, files), files.continuations.clone());
+    let line = |number| Line { number, text: "" };
+    if let Ok((_, report, _)) = &original {
+        numbers.retain(|own| !(report.is_accounted(line(own - 1)) && report.is_accounted(line(*own))));
+    }
     if numbers.is_empty() || files.text.len() > FILE_MAX || matches!(original, Ok((_, _, 0))) {
         return original;
     }
-    let joined = |keep| read(&wraps::join(&files.text, numbers, keep), files);
-    let Ok((cluster, mut report, unread)) = joined(true) else { return original };
-    let is_worse = |(other, _, count): &Reading| unread >= *count || cluster.nodes.len() < other.nodes.len();
+    let joined =
+        |numbers: &[usize], dropped: &[usize]| read(&wraps::join(&files.text, numbers, dropped), files);
+    let Ok(mut reading) = joined(&numbers, &[]) else { return original };
     // Joining must not merely hide a line at the end of a value that the importer ignores.
-    let hides = || {
-        numbers.len() < WRAPS_MIN
-            && joined(false).is_ok_and(|(other, ..)| {
-                Cluster { assumptions: cluster.assumptions.clone(), ..other } == cluster
-            })
-    };
-    if original.as_ref().is_ok_and(is_worse) || hides() {
+    let by_file = numbers.chunk_by(|a, b| !reading.1.separates(line(*a), line(*b)));
+    let doubtful: Vec<usize> =
+        by_file.filter(|own| own.len() < wraps::WRAPS_MIN).flatten().copied().collect();
+    let is_same =
+        |(other, ..): Reading| Cluster { assumptions: reading.0.assumptions.clone(), ..other } == reading.0;
+    if !doubtful.is_empty() && joined(&numbers, &doubtful).is_ok_and(is_same) {
+        numbers.retain(|own| doubtful.binary_search(own).is_err());
+        let Ok(other) = joined(&numbers, &[]) else { return original };
+        reading = other;
+    }
+    let (cluster, mut report, unread) = reading;
+    let is_worse = |(other, _, count): &Reading| unread >= *count || cluster.nodes.len() < other.nodes.len();
+    if numbers.is_empty() || original.as_ref().is_ok_and(is_worse) {
         return original;
     }
     report.notes.push(words!(
@@ -159,9 +166,15 @@ fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
     let Some(format) = format else { return Err(deployment.unwrap_or_else(|| unknown(text))) };
     let mut cluster =
         (format.read)(text, &mut report).map_err(|refusal| deployment.clone().unwrap_or(refusal))?;
-    // A deployment file is read only if it has a member list that needs no assumptions.
     if let Some(refusal) = deployment.clone().filter(|_| !report.assumptions.is_empty()) {
-        return Err(refusal);
+        // A single node only means that the file lists no members.
+        if cluster.nodes.len() == 1 {
+            return Err(refusal);
+        }
+        report.notes.push(words!(
+            "A deployment file does not show the state of the running cluster. Paste {input} instead.",
+            input = refusal.expected
+        ));
     }
     let system = cluster.system;
     let only_members_matter = deployment.is_some() && system.profile().design != Design::Failover;
@@ -202,7 +215,7 @@ pub fn is_cluster(text: &str) -> bool {
     let may_be_part = json::start(&text).is_none() && !text.contains("\"protocol\"");
     recognise(&text).is_some()
         || may_be_part && (part(&text).is_some() || deployment::kind(&text).is_some())
-        || !continuations.is_empty() && recognise(&wraps::join(&text, &continuations, true)).is_some()
+        || !continuations.is_empty() && recognise(&wraps::join(&text, &continuations, &[])).is_some()
 }
 
 fn head(text: &str) -> std::borrow::Cow<'_, str> {
@@ -248,9 +261,9 @@ fn unknown(text: &str) -> Refusal {
     {
         return refusal;
     }
-    // Anything after the first word may be a password.
-    let first = source::lines(text).next().and_then(|line| line.text.split([' ', '\t', '=', ':']).next());
-    let found = match first.map(names::public) {
+    // A lone word, or anything after the first word, may be a password.
+    let first = source::lines(text).next().map(|line| line.text.split_once([' ', '\t', '=', ':']));
+    let found = match first.map(|parts| names::public(parts?.0)) {
         None => words!("empty text"),
         Some(None) => words!("text in an unknown format"),
         Some(Some(word)) => words!("text that begins with {start}", start = source::quoted(&word)),

@@ -146,6 +146,9 @@ fn other_documents_are_not_taken_for_clusters() {
     for text in [
         "",
         "{}",
+        "# Notes\n\nSentinel is a failover tool.",
+        "---\nrepository: x/y\n---",
+        "const c = {\n  resources: 3,\n};",
         r#"{"protocol": "raft", "system": "etcd"}"#,
         r#"{"recording": 1, "system": "etcd", "nodes": ["a", "b"]}"#,
         r#"{"scenario": {"protocol": "raft", "members": [{"host": "a"}]}}"#,
@@ -213,6 +216,7 @@ fn no_mutation_panics() {
 
 #[test]
 fn an_unknown_text_is_quoted_without_its_password() {
+    assert!(!import("hunter2").unwrap_err().to_string().contains("hunter2"));
     for text in ["ssl.key.password=hunter2\nacks=1", "user default on >hunter2\nport 6379"] {
         let said = import(text).unwrap_err().to_string();
         assert!(said.contains("begins with") && !said.contains("hunter2"), "{said}");

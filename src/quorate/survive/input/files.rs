@@ -60,8 +60,16 @@ impl Files {
             let located = file.and_then(|(name, before)| {
                 let line = number - before;
                 if lang == Lang::En {
+                    // A range names its file once.
+                    let file = if rest[end..].starts_with(" to line ") {
+                        String::new()
+                    } else {
+                        format!(" of {name}")
+                    };
                     (start.ends_with("Line ") || start.ends_with("line "))
-                        .then(|| format!("{start}{line} of {name}"))
+                        .then(|| format!("{start}{line}{file}"))
+                } else if start == " 行至第 " {
+                    Some(format!("{start}{line}"))
                 } else {
                     let start = start.strip_suffix("第 ").filter(|_| rest[end..].starts_with(" 行"))?;
                     let space = if start.ends_with(char::is_alphabetic) { " " } else { "" };

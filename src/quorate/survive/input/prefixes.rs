@@ -45,8 +45,16 @@ pub(super) fn strip(text: &str) -> (Vec<&str>, Vec<usize>) {
     let (mut lines, mut starts): (Vec<&str>, _) = (text.lines().collect(), Vec::new());
     for _ in 0..DEPTH_MAX {
         let mut current = None;
+        let named: Vec<_> =
+            lines.iter().map(|line| file_name(line).or_else(|| numbered_name(line))).collect();
         for (index, line) in lines.iter_mut().enumerate() {
-            if let Some((name, rest)) = file_name(line) {
+            let Some((name, rest)) = named[index] else { continue };
+            // On a single line, the name could be a YAML key or a host.
+            let has_name = |other| matches!(named.get(other), Some(&Some((own, _))) if own == name);
+            if has_name(index + 1)
+                || has_name(index.wrapping_sub(1))
+                || !rest.is_empty() && file_name(line).is_some()
+            {
                 starts.extend((current.replace(name) != Some(name)).then_some(index));
                 *line = rest;
             }
@@ -115,6 +123,12 @@ fn file_name(line: &str) -> Option<(&str, &str)> {
     let (name, rest) = splits.find(|(name, _)| EXTENSIONS.iter().any(|end| name.ends_with(end)))?;
     let rest = grep_number(&rest[1..]).map(|(_, rest)| rest).or(rest.strip_prefix(':'))?;
     is_path(name).then_some((name, rest))
+}
+
+/// `members:12:`, for a file with any name.
+fn numbered_name(line: &str) -> Option<(&str, &str)> {
+    let (name, rest) = line.split_once(':').filter(|(name, _)| is_path(name) && number(name).is_none())?;
+    Some((name, number(rest)?.1.strip_prefix(':')?))
 }
 
 /// `redis-1  | `, as Docker Compose prints it.

@@ -46,7 +46,7 @@ impl Report {
         self.notes.push(words!("Line {line}: `{name}` is not modelled.", line = line.number, name));
     }
 
-    pub(super) fn is_accounted(&self, line: Line<'_>) -> bool {
+    pub fn is_accounted(&self, line: Line<'_>) -> bool {
         self.accounted.get(line.number) == Some(&true)
     }
 

@@ -11,6 +11,14 @@ const RANGES_MAX: usize = 20;
 /// Longer runs of lines that start with `#` are comments, not commands at a root prompt.
 const ROOT_COMMANDS_MAX: usize = 3;
 
+/// The starts of lines that `ssh`, `kubectl` and database clients print around a session.
+#[rustfmt::skip]
+const BANNERS: [&str; 12] = [
+    "Last login:", "Last failed login:", "Welcome to ", "Warning: Permanently added", "Defaulted container",
+    "Server version:", "Copyright (c)", "Connecting to", "Current Mongosh Log ID:", "Using Mongo",
+    "MongoDB shell version", "MongoDB server version",
+];
+
 /// What an unread line appears to be.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::survive) enum Kind {
@@ -61,9 +69,8 @@ pub(in crate::survive) fn report(
         }
         report.notes.extend((index < RANGES_MAX).then(|| note(place(first, last), kind)));
     }
-    if let (Some(next), Some(last)) = (ranges.get(RANGES_MAX), ranges.last()) {
-        let place = place(next.0, last.1);
-        report.notes.push(words!("{place}: more text in this range was not used.", place));
+    if let Some(&(line, ..)) = ranges.get(RANGES_MAX) {
+        report.notes.push(words!("Line {line}: more text from here on was not used.", line));
     }
     kinds.iter().filter(|(_, kind)| kind.is_some()).count()
 }
@@ -95,7 +102,7 @@ fn change(text: &str, changes: &[&'static str]) -> Option<&'static str> {
     changes.iter().copied().find(|change| spaced.contains(&format!(" {change} ")))
 }
 
-/// Whether a line is a comment, a prompt, a code fence or a table border.
+/// Whether a line is a comment, a prompt, a banner, a passed health check, a code fence or a table border.
 fn is_decoration(line: Line<'_>) -> bool {
     let text = line.text;
     // A quoted setting or row looks like a prompt.
@@ -110,8 +117,9 @@ fn is_decoration(line: Line<'_>) -> bool {
                 || name.contains('[') && name.split_whitespace().count() <= 5)
     });
     is_shell
+        || text.contains(" is healthy: ")
         || line.is_prompt() && text.split_once('@').is_none_or(|(id, _)| id.parse::<u64>().is_err())
-        || ["#", "//", "```", "~~~"].iter().any(|start| text.starts_with(start))
+        || ["#", "//", "```", "~~~"].iter().chain(&BANNERS).any(|start| text.starts_with(start))
         || !text.contains(char::is_alphanumeric) && !matches!(text, "..." | "…" | "[...]")
 }
 

@@ -4,6 +4,10 @@ use super::source::Line;
 use super::unread::is_prose;
 
 const WIDTH_MIN: usize = 40;
+/// Narrower terminals are rare, so they are only inferred from [`WRAPS_MIN`] lines.
+const USUAL_WIDTH_MIN: usize = 60;
+/// From this number of full-width lines in a file on, their equal length is not considered a coincidence.
+pub(in crate::survive) const WRAPS_MIN: usize = 3;
 
 /// The white space that replaces a continuation, so that later lines keep their numbers. It differs from any blank
 /// line of the input, from which carriage returns have been removed.
@@ -32,15 +36,15 @@ pub(super) fn continuations(lines: &[&str]) -> Vec<usize> {
         }
         found.extend(continues.then_some(index + 1));
     }
-    found
+    if width < USUAL_WIDTH_MIN && found.len() < WRAPS_MIN { Vec::new() } else { found }
 }
 
-/// Appends each of these lines to the previous one, or drops it unless `keep` is set. The numbers must be ascending.
-pub(in crate::survive) fn join(text: &str, numbers: &[usize], keep: bool) -> String {
+/// Appends each of these lines to the previous one, or omits it if it is in `dropped`. Both lists must be ascending.
+pub(in crate::survive) fn join(text: &str, numbers: &[usize], dropped: &[usize]) -> String {
     let (mut lines, mut first) = (Vec::<String>::new(), 0);
     for (index, line) in text.lines().enumerate() {
         if numbers.binary_search(&(index + 1)).is_ok() {
-            lines[first].push_str(if keep { line } else { "" });
+            lines[first].push_str(if dropped.binary_search(&(index + 1)).is_err() { line } else { "" });
             lines.push(PLACEHOLDER.into());
         } else {
             first = index;

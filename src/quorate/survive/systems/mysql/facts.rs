@@ -10,7 +10,7 @@ use serde_json::Value;
 pub(super) const COMBINED_MAX: usize = 6;
 
 pub(super) const ALL: &[Fact] =
-    &[REPLICA_COUNT, SEMI_SYNC_REPLICAS, ASYNC_REPLICAS, FALLEN_BACK, VARIABLE, CONFLICT, HOSTS];
+    &[REPLICA_COUNT, SEMI_SYNC_REPLICAS, ASYNC_REPLICAS, FALLEN_BACK, VARIABLE, CONFLICT, FLUSH, HOSTS];
 
 /// The subject is the number of replicas that are known to exist.
 pub(super) const REPLICA_COUNT: Fact = Fact {
@@ -111,6 +111,14 @@ pub(super) const CONFLICT: Fact = Fact {
         )
     })
 };
+
+/// The subject is a variable that delays writing commits to disk.
+pub(super) const FLUSH: Fact = Fact::new("delayed-flush", phrases::name, |name| {
+    words!(
+        "`{name}` is not 1, so a server that loses power can lose its latest commits. A crashed source is assumed to be replaced by a replica, and not restarted as the source.",
+        name
+    )
+});
 
 pub(super) const HOSTS: Fact = Fact::new(
     "separate-hosts",

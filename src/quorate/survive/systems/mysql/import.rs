@@ -5,6 +5,7 @@
 use super::{COUNT, ENABLED, PREFIX, TIMEOUT, WAIT_NO_REPLICA, WAIT_POINT, WAIT_POINTS, facts};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
+use crate::survive::input::hosts;
 use crate::survive::input::settings::{refuse, switch};
 use crate::survive::input::source::{Line, lines, whole};
 use crate::survive::model::facts::{UNUSED, UNUSED_FOR_DATA};
@@ -69,14 +70,19 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let mut seen = Seen { is_complete: is_part(text), ..Seen::default() };
     // `label` is the first field of a row in vertical output.
     let (mut label, mut is_for_client, mut lists_replicas) = (String::new(), false, false);
+    let mut file = 0;
     for line in lines(text) {
+        is_for_client &= file == report.file_of(line) && !line.is_prompt();
+        file = report.file_of(line);
         let words = split(line);
         let prompt = words.iter().take(3).position(|word| word.ends_with('>')).map_or(0, |index| index + 1);
         let words: Vec<&str> = words[prompt..].iter().map(String::as_str).collect();
         let is_number = |word: &str| word.parse::<u32>().is_ok();
         match words[..] {
             [section] if section.starts_with('[') => {
-                is_for_client = ["[client]", "[mysql]", "[mysqldump]", "[mysqld_safe]"].contains(&section);
+                let group = section.trim_end_matches(|c: char| !c.is_alphabetic());
+                is_for_client = !["[mysqld", "[server", "[mariadb", "[mariadbd", "[galera", "[client-server"]
+                    .contains(&group);
             }
             ["show", what, ..] => {
                 lists_replicas =
@@ -103,6 +109,10 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
                 for pair in rest.chunks(2) {
                     let name = canonical(pair[0]);
                     seen.values.remove(&name);
+                    // An earlier status is now out of date.
+                    seen.values.retain(|key, value| name != ENABLED || key != STATUS || *value == false);
+                    is_used &= name != "rpl_semi_sync_replica_enabled"
+                        || pair.get(1).and_then(|own| switch(own)) == Some(true);
                     is_used &= seen.variable(line, &name, pair.get(1).map(|own| **own), report)?;
                 }
                 if !is_used {
@@ -110,8 +120,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
                 }
             }
             // The server does not read these sections.
-            [name, ..] if is_for_client && line.text.contains('=') => {
-                if canonical(name).starts_with(PREFIX) {
+            [name, ..] if is_for_client && (line.text.contains('=') || words.len() == 1) => {
+                if FILTERS.iter().chain(&[PREFIX]).any(|start| canonical(name).starts_with(start)) {
                     continue;
                 }
             }
@@ -145,6 +155,9 @@ impl Seen {
         text: Option<&str>,
         report: &mut Report,
     ) -> Result<bool, Refusal> {
+        if let Some(name) = name.strip_prefix("skip_").filter(|own| own.starts_with(PREFIX)) {
+            return self.variable(line, name, Some("off"), report);
+        }
         let (value, expected) = match name {
             WAIT_NO_REPLICA => (
                 text.map_or(Some(true), switch).map(|is_on| if is_on { "ON" } else { "OFF" }.into()),
@@ -184,6 +197,15 @@ impl Seen {
         report: &mut Report,
     ) -> Result<bool, Refusal> {
         match (name, text) {
+            ("wsrep_cluster_address" | "group_replication_group_name", None | Some("null")) => {}
+            ("read_only" | "super_read_only" | "innodb_read_only" | "skip_networking", _)
+                if text.and_then(switch) != Some(false) =>
+            {
+                report.assume(&UNUSED, name)
+            }
+            ("sync_binlog" | "innodb_flush_log_at_trx_commit", Some(value)) if value != "1" => {
+                report.assume(&facts::FLUSH, name)
+            }
             ("hostname" | "report_host", Some(host)) => self.source_hosts.push(host.into()),
             // Only a full listing has this variable. Older servers lack some of the others.
             ("rpl_semi_sync_source_trace_level", _) => self.is_complete |= self.values.contains_key(TIMEOUT),
@@ -268,12 +290,12 @@ impl Seen {
         let (mut nodes, listed): (Vec<_>, _) =
             ((0..=count).map(node).collect(), self.replicas.unwrap_or_default());
         for (index, (_, host)) in listed.iter().enumerate().filter(|(_, own)| !own.1.is_empty()) {
-            let is_local =
-                self.source_hosts.contains(host) || ["localhost", "127.0.0.1"].contains(&host.as_str());
+            let is_local = self.source_hosts.iter().any(|own| hosts::is_same(own, host))
+                || hosts::kind(host) == hosts::Kind::Local;
             let first = if is_local {
                 Some(0)
             } else {
-                listed[..index].iter().position(|own| own.1 == *host).map(|own| own + 1)
+                listed[..index].iter().position(|own| hosts::is_same(&own.1, host)).map(|own| own + 1)
             };
             nodes[index + 1].host = first.map(|first| nodes[first].name.clone()).unwrap_or_default();
         }

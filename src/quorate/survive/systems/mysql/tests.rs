@@ -41,6 +41,15 @@ fn only_semi_synchronous_replicas_protect_commits() {
         (0, "SET GLOBAL rpl_semi_sync_master_timeout = 1000;", "db-1", "yes yes"),
         (2, "Rpl_semi_sync_master_status OFF", "db-1", "yes depends"),
         (2, "rpl_semi_sync_master_wait_no_slave OFF", "db-1..", "yes yes"),
+        (
+            2,
+            "Rpl_semi_sync_master_status ON\nmysql> SET GLOBAL rpl_semi_sync_master_enabled=0;",
+            "db-1",
+            "yes yes",
+        ),
+        (2, "Server version: 8.0.35 MySQL Community Server - GPL", "db-1", "yes no"),
+        (2, "group_replication_group_name NULL\nread_only OFF", "db-1", "yes no"),
+        (2, "[client]\n$ cat more.cnf\nbinlog_ignore_db=shop", "db-1", "yes depends"),
         (2, "binlog-do-db = shop", "db-1", "yes depends"),
     ] {
         let text = format!("{CONFIG}{REPLICAS}Rpl_semi_sync_master_clients\t{clients}\n{more}");
@@ -63,4 +72,18 @@ fn a_clean_shutdown_does_not_wait_for_replicas() {
 fn a_cluster_file_may_use_the_old_spellings() {
     let document = json!({"system": "mysql-semisync", "nodes": [{"name": "a"}], "options": {"rpl_semi_sync_master_wait_for_slave_count": 2}});
     assert_eq!(Cluster::from_value(&document).expect("a cluster").options[super::COUNT], 2);
+}
+
+#[test]
+fn settings_that_matter_become_assumptions() {
+    for (more, expected) in [
+        ("super_read_only=ON", "unused:super_read_only"),
+        ("sync_binlog=0", "delayed-flush:sync_binlog"),
+        ("skip_rpl_semi_sync_source_enabled", "conflict:enabled"),
+        ("[xtrabackup]\nrpl_semi_sync_source_enabled=1", "unread-lines"),
+        ("SET GLOBAL rpl_semi_sync_slave_enabled=0;", "change:set global"),
+    ] {
+        let cluster = import(&format!("{CONFIG}{more}")).expect("a cluster").cluster;
+        assert!(cluster.assumptions.contains(&expected.into()), "{more}");
+    }
 }

@@ -12,13 +12,13 @@ pub(super) const RECORD_FIELDS: &str = "name ip port runid flags link-* pending-
 pub(super) const SERVER_DIRECTIVES: &str = "replicaof replica-* repl-* min-replicas-to-write \
     min-replicas-max-lag masterauth masteruser primaryauth primaryuser append* aof-* auto-aof-* \
     no-appendfsync-on-rewrite save stop-writes-on-bgsave-error rdb* dbfilename databases maxmemory* \
-    lazyfree-* hash-max-* list-* set-max-* zset-max-* hll-* stream-node-* active* cluster-* shutdown-*";
+    lazyfree-* lfu-* hash-max-* list-* set-max-* zset-max-* hll-* stream-node-* active* cluster-* shutdown-*";
 /// Directives that the files of both servers and sentinels may contain.
 pub(super) const COMMON_DIRECTIVES: &str = "bind bind-source-addr port dir daemonize supervised pidfile \
     logfile loglevel syslog-* protected-mode requirepass user acl* tcp-* timeout tls-* unixsocket* maxclients \
     latency-* slowlog-* always-show-logo set-proc-title proc-title-template locale-collate oom-score-* \
     disable-thp io-threads* lua-time-limit busy-reply-threshold notify-keyspace-events client-* hz dynamic-hz \
-    jemalloc-bg-thread enable-* loadmodule include rename-command";
+    jemalloc-bg-thread ignore-warnings crash-* proto-max-bulk-len enable-* loadmodule include rename-command";
 
 /// Whether a list contains a key. A trailing `*` matches any suffix.
 pub(super) fn is_among(key: &str, list: &str) -> bool {
@@ -58,7 +58,9 @@ impl Entry<'_> {
 /// The words of a line in lower case, without reply numbers, quotes and comments.
 fn split(text: &str) -> Vec<String> {
     let is_index = |word: &&str| word.strip_suffix([')', '#']).is_some_and(|own| own.parse::<u32>().is_ok());
-    let words = text.split_whitespace().skip_while(is_index).take_while(|word| !word.starts_with('#'));
+    // In an ACL rule, `#` starts the hash of a password.
+    let is_comment = |word: &str| word.starts_with('#') && !text.starts_with("user ");
+    let words = text.split_whitespace().skip_while(is_index).take_while(|word| !is_comment(word));
     words.map(|word| word.trim_matches(['"', '\'', '“', '”']).to_ascii_lowercase()).collect()
 }
 

@@ -17,6 +17,8 @@ pub(super) const ALL: &[Fact] = &[
     OTHER_VALUE,
     PRIMARY,
     REPLICA_LINK,
+    DISCONNECTED,
+    ACCESS,
     UNIFORM,
 ];
 
@@ -182,6 +184,42 @@ pub(super) const REPLICA_LINK: Fact = Fact {
     )
 };
 
+/// The subject is a replica that is running, but has lost its link to the primary.
+pub(super) const DISCONNECTED: Fact = Fact {
+    is_open: |cluster, name| cluster.nodes.iter().any(|node| node.name == name && !node.started),
+    ..Fact::new("disconnected", phrases::name, |name| {
+        words!(
+            "{name} has lost its link to the primary, so it is treated as down. It may still hold an old copy of the data, which the results do not count.",
+            name
+        )
+    })
+};
+
+/// The subject is a directive that may block connections.
+pub(super) const ACCESS: Fact = Fact {
+    alternatives: |cluster, directive| {
+        let blocked =
+            if matches!(directive, "bind" | "masterauth") { replicas(cluster, "") } else { Vec::new() };
+        blocked.iter().map(|own| changed(cluster, &[*own], &|node| node.started = false)).collect()
+    },
+    scope: Scope::Failovers,
+    ..Fact::new(
+        "access",
+        |name| words!("the {name} setting", name),
+        |name| {
+            let cause = match name {
+                "bind" => words!("`bind` restricts a process to the loopback interface"),
+                "user" => words!("a `user` rule denies commands that sentinels need"),
+                _ => words!("`{name}` is missing or differs from `requirepass`", name),
+            };
+            words!(
+                "Sentinels and replicas are assumed to have access to all nodes, although {cause}. Check this setting and paste the files again.",
+                cause
+            )
+        },
+    )
+};
+
 pub(super) const UNIFORM: Fact = Fact::new(
     "uniform-nodes",
     |_| words!("the other nodes"),
@@ -192,10 +230,11 @@ pub(super) const UNIFORM: Fact = Fact::new(
     },
 );
 
-/// The running replica with this name, or all of them if the name is empty.
+/// The running replica with this name, or all of them if no node has the name.
 fn replicas(cluster: &Cluster, name: &str) -> Vec<usize> {
     let servers = cluster.nodes.iter().enumerate().filter(|(_, node)| !node.arbiter && node.started);
-    servers.skip(1).filter(|(_, node)| name.is_empty() || node.name == name).map(|own| own.0).collect()
+    let is_known = cluster.nodes.iter().any(|node| node.name == name);
+    servers.skip(1).filter(|(_, node)| !is_known || node.name == name).map(|own| own.0).collect()
 }
 
 /// The sentinel with this name, or all of them if no node has the name.

@@ -28,6 +28,17 @@ impl<'a> File<'a> {
         self.values(key)?.first().map(String::as_str)
     }
 
+    /// The other arguments of the directive whose first argument is `name`.
+    pub fn named(&self, key: &str, name: &str) -> Option<&'a [String]> {
+        let all = self.directives.iter().filter(|own| own.0 == key);
+        all.filter_map(|own| own.1.split_first()).rfind(|own| own.0 == name).map(|own| own.1)
+    }
+
+    pub fn is_loopback_only(&self) -> bool {
+        let is_local = |host: &String| Address::new(host.trim_start_matches('-'), "").is_local();
+        self.values("bind").is_some_and(|hosts| hosts.iter().all(is_local))
+    }
+
     /// Whether this is a whole `redis.conf` and not an excerpt, so that absent settings have their defaults.
     pub fn is_redis_conf(&self) -> bool {
         self.role == Some(Role::Server) && self.directives.iter().any(|own| is_among(own.0, "bind port dir"))

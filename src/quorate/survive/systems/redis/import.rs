@@ -5,11 +5,12 @@
 use super::entries::{COMMON_DIRECTIVES, Entry, Kind, RECORD_FIELDS, SERVER_DIRECTIVES, entries, is_among};
 use super::facts::{self, MIN_REPLICAS};
 use super::files::{File, files};
-use super::layout::{Address, Layout};
+use super::layout::{Address, LISTED_MAX, Layout};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
 use crate::survive::input::settings::{refuse, switch};
-use crate::survive::input::source::{Line, whole};
+use crate::survive::input::source::{Line, lines, whole};
+use crate::survive::input::unread::is_prose;
 use crate::survive::model::Cluster;
 use crate::survive::model::facts::{Fact, UNUSED, UNUSED_FOR_DATA, UNUSED_FOR_FAILOVER};
 use serde_json::{Map, Value};
@@ -56,7 +57,9 @@ pub(super) fn is_config(text: &str) -> bool {
 pub(super) fn is_part(text: &str) -> bool {
     let keys =
         "requirepass masterauth replicaof appendonly protected-mode min-replicas-to-write bind sentinel";
-    entries(text).iter().any(|entry| entry.kind != Kind::Info && is_among(&entry.key, keys))
+    entries(text)
+        .iter()
+        .any(|entry| entry.kind != Kind::Info && is_among(&entry.key, keys) && !is_prose(entry.lines[0].text))
 }
 
 struct Reader<'a> {
@@ -95,6 +98,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         peers: Vec::new(),
         is_replica: false,
     };
+    reader.layout.info_priorities = info_priorities(&all)?;
     let (mut rest, mut others) = (&all[..], Vec::new());
     while let [entry, after @ ..] = rest {
         let length = record_length(rest);
@@ -113,8 +117,35 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         }
         rest = &rest[length..];
     }
+    // These comments are not the `SHUTDOWN` command at a root prompt.
+    lines(text)
+        .filter(|line| line.text.starts_with("# shutdown-"))
+        .for_each(|line| reader.report.account(line));
     let files = files(&others, reader.report);
+    super::access::check(
+        &files,
+        reader.group.unwrap_or_default(),
+        reader.layout.primaries.first(),
+        reader.report,
+    );
     Ok(reader.finish(&all, &files))
+}
+
+/// The priority in each `INFO` reply. Identical replies to identical commands may be from one replica, so they count once.
+fn info_priorities(all: &[Entry<'_>]) -> Result<Vec<u32>, Refusal> {
+    let (mut replies, mut reply, mut priorities) = (Vec::new(), Vec::new(), Vec::new());
+    for (index, entry) in all.iter().enumerate().filter(|(_, own)| own.kind == Kind::Info) {
+        if entry.key == "role" {
+            let before = all[..index].last().filter(|own| own.lines[0].is_prompt() || own.key.ends_with('>'));
+            reply = before.iter().map(|own| own.lines[0].text).collect();
+        }
+        reply.push(entry.lines[0].text);
+        if entry.key == "replica_priority" && replies.len() < LISTED_MAX && !replies.contains(&reply) {
+            replies.push(std::mem::take(&mut reply));
+            priorities.push(number(entry.lines[0], "slave_priority", entry.value())?);
+        }
+    }
+    Ok(priorities)
 }
 
 /// The number of fields in the `SENTINEL` record that starts here, or 1 if none does.
@@ -181,7 +212,7 @@ impl<'a> Reader<'a> {
         match (entry.key.as_str(), &values[..]) {
             ("sentinel", _) => return self.sentinel(line, &values),
             ("config", ["set", pairs @ ..]) => return self.changes(line, pairs),
-            ("config", ["get", ..]) | ("info" | "(empty", _) | ("ok", []) => {}
+            ("config", ["get", ..]) | ("info" | "(empty", _) | ("ok", [] | [_, "usable", ..]) => {}
             ("replicaof", ["no", "one"]) => self.report.assume(&facts::PRIMARY, ""),
             ("replicaof", [host, port]) => self.layout.primaries.push(Address::new(host, port)),
             ("replica-priority", _) => {
@@ -213,7 +244,7 @@ impl<'a> Reader<'a> {
             ["known-sentinel", _, host, port, ref id @ ..] => {
                 let address = Address::new(host, port);
                 self.layout.sentinels.at(address.clone()).id = id.first().map(|id| (*id).into());
-                if !self.peers.contains(&address) {
+                if self.peers.len() < LISTED_MAX && !self.peers.contains(&address) {
                     self.peers.push(address);
                 }
                 self.layout.sentinels.report_count(self.peers.len() + 1);
@@ -249,10 +280,12 @@ impl<'a> Reader<'a> {
             own.id = get("runid").map(str::to_owned);
             own.is_down |= is_down;
         } else if has("slave") {
-            let is_down = is_down || need("master-link-status")? != "ok";
+            let is_disconnected = !is_down && need("master-link-status")? != "ok";
+            let is_down = is_down || is_disconnected;
             let priority = count("replica-priority")?;
             let own = self.layout.replicas.at(address);
             own.priority = Some(own.priority.unwrap_or(priority).min(priority));
+            own.is_disconnected |= is_disconnected;
             own.is_down |= is_down;
             self.layout.replicas.report_count(1);
             let primary = get("master-host").zip(get("master-port")).filter(|_| !is_down);
@@ -311,7 +344,6 @@ impl<'a> Reader<'a> {
                 self.layout.primaries.extend(port.map(|port| Address::new(value, port.value())));
             }
             "master_link_status" if value != "up" => self.report.assume(&facts::REPLICA_LINK, ""),
-            "replica_priority" => self.layout.info_priorities.push(number(line, "slave_priority", value)?),
             "min_replicas_good_replicas" => {}
             key => return self.setting(line, key, value),
         }
@@ -365,5 +397,5 @@ impl<'a> Reader<'a> {
 /// Whether a command only reads.
 fn is_query(command: &str, argument: Option<&&str>) -> bool {
     command == "info"
-        || argument.is_some_and(|own| is_among(own, "get master masters replicas slaves sentinels"))
+        || argument.is_some_and(|own| is_among(own, "get master masters replicas slaves sentinels ckquorum"))
 }

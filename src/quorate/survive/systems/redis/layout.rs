@@ -3,12 +3,13 @@
 use super::facts;
 use super::files::{File, Role};
 use crate::survive::input::Report;
+use crate::survive::input::hosts;
 use crate::survive::model::{Cluster, Member, System};
 use std::collections::BTreeSet;
 
 const DEFAULT_PRIORITY: u32 = 100;
 /// Longer lists are truncated. The cluster is then still rejected as too large.
-const LISTED_MAX: usize = 256;
+pub(super) const LISTED_MAX: usize = 256;
 
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Address {
@@ -22,8 +23,8 @@ impl Address {
         Self { host: host.into(), port: port.into() }
     }
 
-    fn is_numeric(&self) -> bool {
-        self.host.contains(':') || !self.host.contains(char::is_alphabetic)
+    pub fn is_local(&self) -> bool {
+        self.host == "127.0.0.1"
     }
 }
 
@@ -33,6 +34,8 @@ pub(super) struct Process {
     pub id: Option<String>,
     pub priority: Option<u32>,
     pub is_down: bool,
+    /// Whether it counts as down only because its link to the primary is broken.
+    pub is_disconnected: bool,
     /// Whether the primary's `INFO` lists it as online.
     pub is_online: bool,
 }
@@ -87,8 +90,8 @@ impl Layout {
         self.replicas.list.retain(|own| own.address.as_ref() != self.primaries.first());
         let mut added = 0;
         for (file, address) in files.iter().filter_map(|file| Some((file, file.address()?))) {
-            let is_local = |own: &Address| own.host == "127.0.0.1";
-            if is_local(&address) && !self.primaries.iter().any(is_local) || self.primaries.contains(&address)
+            if address.is_local() && !self.primaries.iter().any(Address::is_local)
+                || self.primaries.contains(&address)
             {
                 continue;
             }
@@ -132,9 +135,13 @@ impl Layout {
         }
         // An unexplained value may override any of the files.
         if unowned.iter().all(|own| *own == DEFAULT_PRIORITY || owned.iter().any(|known| known.1 == *own)) {
-            for (index, priority) in owned.into_iter().rev() {
+            for (index, priority) in owned.iter().copied().rev() {
                 list[index].priority.get_or_insert(priority);
             }
+        }
+        // A file that forbids promotion may be newer than the sentinel's report.
+        for (index, _) in owned.into_iter().filter(|own| own.1 == 0) {
+            list[index].priority.take_if(|own| *own != 0);
         }
     }
 
@@ -180,6 +187,9 @@ impl Layout {
             } else {
                 format!("redis-{}", index + 1)
             };
+            if own.is_disconnected {
+                report.assume(&facts::DISCONNECTED, &name);
+            }
             let priority = own.priority.map_or(1.0, |own| preference(own, replicas));
             cluster.nodes.push(Member { arbiter, priority, started: !own.is_down, ..Member::new(name) });
         }
@@ -212,15 +222,14 @@ fn preference(priority: u32, replicas: &[Process]) -> f64 {
 fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut Report) {
     let host = |index: usize| all[index].address.as_ref().map(|own| &own.host);
     let known: Vec<&Address> = all.iter().filter_map(|own| own.address.as_ref()).collect();
-    let is_one_host = known.len() > 2 && known.iter().all(|own| own.host == known[0].host);
-    let is_free = |server: &usize| {
-        host(*server).is_none() || (servers..all.len()).all(|own| host(own) != host(*server))
-    };
+    let is_one_host = known.len() > 2 && known.iter().all(|own| hosts::is_same(&own.host, &known[0].host));
+    let shares = |a, b| host(a).zip(host(b)).is_some_and(|(a, b)| hosts::is_same(a, b));
+    let is_free = |server: &usize| (servers..all.len()).all(|own| !shares(own, *server));
     let mut free = (0..servers).filter(is_free);
     for index in 0..all.len() {
         let neighbour = match host(index) {
             _ if is_one_host => Some(0),
-            Some(own) => (0..index).find(|other| host(*other) == Some(own)),
+            Some(_) => (0..index).find(|other| shares(*other, index)),
             None if index >= servers => free.next(),
             None => None,
         };
@@ -230,7 +239,7 @@ fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut R
         });
     }
     // A host name and an IP address may refer to the same machine.
-    let is_mixed = known.iter().any(|own| own.is_numeric() != known[0].is_numeric());
+    let is_mixed = known.iter().any(|own| hosts::kind(&own.host) != hosts::kind(&known[0].host));
     let are_servers_known = (0..servers).all(|index| host(index).is_some());
     let unknown: Vec<usize> =
         (servers..all.len()).filter(|own| is_mixed || !are_servers_known || host(*own).is_none()).collect();

@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::redis);
 
+mod access;
 mod entries;
 mod facts;
 mod files;
@@ -52,10 +53,11 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         "sentinel reset",
         "replicaof no one",
         "slaveof no one",
+        "shutdown",
     ],
     deployment: super::Deployment {
         keywords: &["redis", "sentinel", "valkey"],
-        commands: &["SENTINEL masters", "INFO replication"],
+        commands: &["SENTINEL masters", "SENTINEL replicas <name>", "cat sentinel.conf redis.conf"],
     },
     model: Model {
         cast: super::failover::run::servers_first,

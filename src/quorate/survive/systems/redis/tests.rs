@@ -113,7 +113,48 @@ fn unused_and_invalid_lines_are_reported() {
 
 #[test]
 fn advice_states_its_risks() {
-    let remedy = cluster(PAIR).rule().expect("a rule").remedy().expect("a remedy");
-    assert!(remedy.effect.en.contains("whenever either fails"));
+    let advice = cluster(PAIR).survey().data_advice.expect("advice");
+    assert!(advice.text.en.contains("a single failure can then stop writes: redis-1, redis-2"), "{advice:?}");
     assert!(super::recovery().en.contains("Do not use `REPLICAOF NO ONE`"));
+}
+
+#[test]
+fn settings_that_block_access_make_a_failover_uncertain() {
+    let (auth, both) = ("sentinel auth-pass shop a", "requirepass a\nmasterauth a");
+    for (sentinel, server, expected) in [
+        (auth, both, Yes),
+        ("", both, Depends),
+        ("sentinel auth-pass shop b", both, Depends),
+        (auth, "requirepass a", Depends),
+        ("bind 127.0.0.1 -::1", "", Depends),
+        ("", "user default on #c0ffee ~* +@all -@dangerous", Depends),
+        ("", "user app on ~* +@all -@dangerous", Yes),
+        ("", "$ redis-cli -p 26379 shutdown", Depends),
+        ("", "# shutdown-timeout 10", Yes),
+        ("", "OK 3 usable Sentinels. Quorum and failover authorization can be reached", Yes),
+    ] {
+        let text = format!("{sentinel}\n{PAIR}port 6379\n{server}");
+        assert_eq!(writes(&text, "redis-1"), expected, "{text}");
+    }
+}
+
+#[test]
+fn repeated_or_conflicting_reports_do_not_settle_priorities() {
+    let info = |host| format!("$ redis-cli -h {host} info\nrole:slave\nslave_priority:100\n");
+    for (second, expected) in [("a", Depends), ("b", Yes)] {
+        assert_eq!(writes(&format!("{SENTINEL}{}{}", info("a"), info(second)), "redis-1"), expected);
+    }
+    let record = "name r\nip 10.1.0.2\nport 6379\nflags slave\nslave-priority 100\nmaster-link-status";
+    assert_eq!(
+        writes(&format!("{PAIR}{record} ok\n$ cat redis.conf\nbind 10.1.0.2\nreplica-priority 0"), "redis-1"),
+        Depends
+    );
+    assert!(cluster(&format!("{PAIR}{record} err")).assumptions.contains(&"disconnected:redis-2".into()));
+}
+
+#[test]
+fn a_short_host_name_matches_its_full_name() {
+    let text =
+        PAIR.replace("10.1.0.1 26380", "a.corp 26380").replace("10.1.0.1", "a").replace("10.1.0.2", "b");
+    assert_eq!(writes(&format!("bind a\n{text}"), "host-1"), No);
 }
