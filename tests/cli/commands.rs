@@ -569,3 +569,25 @@ fn a_specification_is_named_in_any_letter_case() {
     let answer: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     assert_eq!((code(&output), answer["model"].as_str()), (0, Some("paxos")));
 }
+
+#[test]
+fn survive_reads_several_files_and_fails_while_a_fact_is_unknown() {
+    let sentinel = file(
+        "survive-sentinel.conf",
+        "bind 192.0.2.1\nsentinel monitor cart 192.0.2.1 6379 1\nsentinel known-replica cart 192.0.2.2 6379\n\
+         sentinel known-sentinel cart 192.0.2.2 26379 a2\n",
+    );
+    let unknown = ran(&["survive", &sentinel, "--lose", "redis-2"]);
+    assert!(code(&unknown) == 1 && out(&unknown).contains("depends on"), "{}", out(&unknown));
+    for (minimum, exit, verdict) in [(0, 0, "keeps writing"), (1, 1, "accepts no writes")] {
+        let redis = file("survive-redis.conf", &format!("port 6379\nmin-replicas-to-write {minimum}\n"));
+        let known = ran(&["survive", &sentinel, &redis, "--lose", "redis-2"]);
+        assert!(
+            code(&known) == exit && out(&known).contains(&format!("redis-2: {verdict}")),
+            "{}",
+            out(&known)
+        );
+    }
+    let cluster = br#"{"system": "galera", "nodes": [{"name": "a"}, {"name": "b"}], "assumptions": ["unused-for-data:x"]}"#;
+    assert_eq!(code(&fed(&["survive", "-", "--stop", "b"], cluster)), 1);
+}

@@ -160,7 +160,7 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
         .chain(&survey.availability);
     // Each of these may change the answer, so they stand above the table.
     let of_import: Html = host.import_notes().borrow().iter().map(note).collect();
-    let of_import = html! { <ul class="survive-notes survive-read hint">{ of_import }</ul> };
+    let of_import = html! { <ul key="read" class="survive-notes survive-read hint">{ of_import }</ul> };
     // Without sites, the table cannot answer what most people come for.
     let asks = may && host.is_imported().get() && cluster.nodes.iter().any(|node| node.site.is_none());
     let editor = may
@@ -187,7 +187,7 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
         </div>
     };
     // An open editor would push the worst finding out of sight.
-    let findings = html! { <div key="findings">{ weakness }{ of_import }</div> };
+    let findings = html! { <div key="findings">{ weakness }</div> };
     let (above, below) = if asks { (Some(findings), None) } else { (None, Some(findings)) };
     let notes = html! { <ul class="survive-notes hint">{ for notes.map(note) }</ul> };
     let summary = html! {
@@ -199,13 +199,13 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
                 <p class="hint">{ title }</p>
             }
             <p class="hint">{ with_code(survey.rule.get(lang)) }</p>
-            <div>{ below }</div>
             <Table host={host.clone()} known={known.clone()} {shown} {lang} />
-            { assumptions(host, known, may, lang) }
+            <div>{ below }</div>
             { data }
+            { assumptions(host, known, may, lang) }
             <p class="hint survive-model">{ about }</p>
             { folded(host, words::NOTES.get(lang), notes) }
         </div>
     };
-    html! { <div>{ for above.into_iter().chain(editor).chain([summary]) }</div> }
+    html! { <div>{ for [of_import].into_iter().chain(above).chain(editor).chain([summary]) }</div> }
 }

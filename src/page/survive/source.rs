@@ -79,9 +79,12 @@ pub(super) fn Source(props: &SourceProps) -> Html {
     let on_file = {
         let (host, is_pasting) = (host.clone(), is_pasting.clone());
         Callback::from(move |event: Event| {
-            if let Some(files) = event.target_unchecked_into::<HtmlInputElement>().files() {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            if let Some(files) = input.files() {
                 host.open_files(&files);
             }
+            // The same files may be opened again after they have been edited.
+            input.set_value("");
             is_pasting.set(false);
         })
     };

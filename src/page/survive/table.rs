@@ -48,6 +48,8 @@ pub(super) fn Table(props: &TableProps) -> Html {
         order[UNFOLDED_ROWS - 1..=at].rotate_right(1);
     }
     let (first, rest) = order.split_at(if is_folded { UNFOLDED_ROWS } else { rows.len() });
+    // Without a run, the weakest row is explained.
+    let shown = shown.or(first.first().copied().filter(|_| known.0.model.is_err()));
     let line = |&place: &usize| {
         let row = &rows[place];
         let lacks = refused.as_ref().filter(|(of, own, _)| of == known && *own == place);
@@ -64,9 +66,9 @@ pub(super) fn Table(props: &TableProps) -> Html {
         });
         let (class, mark) = match row.outcome.writes {
             Answer::Yes if row.is_split_brain || loses => ("open", "!"),
-            Answer::Yes => ("good", "✓"),
+            Answer::Yes if row.depends_on.is_empty() => ("good", "✓"),
             Answer::No => ("bad", "✕"),
-            Answer::Depends | _ => ("open", "?"),
+            Answer::Yes | Answer::Depends | _ => ("open", "?"),
         };
         html! {
             <li key={place}>

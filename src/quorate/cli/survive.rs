@@ -4,9 +4,7 @@ use super::recognise::{Content, misplaced, refuse_named};
 use super::{BROKEN, Failure, complain, input, unless_gone};
 use crate::model::{Lang, said};
 use crate::scenario::{self, Refusal};
-use crate::survive::{
-    Answer, Cluster, Imported, READY, STEPS_MAX, Step, assumptions, import_files, with_notes,
-};
+use crate::survive::{Cluster, Imported, READY, STEPS_MAX, Step, assumptions, import_files, with_notes};
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -65,7 +63,7 @@ impl Args for Steps {
                 "Fail these nodes, racks, sites or links at the same time. Write east..west for a link, or \
                  db-1.. to isolate a primary. Each additional --lose or --stop is applied after the \
                  cluster has settled. The exit code is 0 if the cluster is guaranteed to accept writes, \
-                 and 1 otherwise",
+                 and 1 if it is not or if the result depends on an unknown fact",
             ))
             .arg(step("stop").help("Like --lose, but the nodes shut down cleanly"))
     }
@@ -140,7 +138,7 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
     }
     unless_gone(out.write_all(text.as_bytes()))?;
     let is_asked = options.run.is_none() && !steps.is_empty();
-    Ok(if is_asked && cluster.after(&steps).writes != Answer::Yes { BROKEN } else { 0 })
+    Ok(if is_asked && !cluster.is_certain_to_survive(&steps) { BROKEN } else { 0 })
 }
 
 /// The text of a file or, if there is none of this name, of a ready-made cluster.

@@ -38,7 +38,7 @@ pub(in crate::survive) struct Assessment {
     pub outcome: Outcome,
     pub verdict: Words,
     pub why: Words,
-    /// The IDs of the assumptions on which the outcome depends.
+    /// The IDs of the assumptions on which the outcome or the loss of data depends.
     pub depends_on: Vec<String>,
 }
 
@@ -138,6 +138,11 @@ impl<'a> Analysis<'a> {
         self.blame(&applies, &|other| writes(other.rule.judge(steps).verdict) != writes(verdict))
     }
 
+    /// Whether some assumption could affect writes after failures that the table does not list.
+    pub fn has_unknowns(&self) -> bool {
+        self.blame(&|scope| !matches!(scope, Scope::Nothing | Scope::Data), &|_| true) != 0
+    }
+
     /// The assumptions on which it depends that the last step loses no acknowledged write.
     pub fn data_doubts(&self, steps: &[Step]) -> Doubts {
         if self.assumed.is_empty()
@@ -181,7 +186,7 @@ impl<'a> Analysis<'a> {
             outcome,
             verdict,
             why,
-            depends_on: self.among(doubts).map(|own| own.id.into()).collect(),
+            depends_on: self.among(doubts | self.data_doubts(steps)).map(|own| own.id.into()).collect(),
         }
     }
 
@@ -200,5 +205,16 @@ impl<'a> Analysis<'a> {
 
     pub fn durability(&self, steps: &[Step]) -> Durability {
         self.durability_after_each(steps).swap_remove(steps.len())
+    }
+}
+
+impl Cluster {
+    /// Whether the cluster accepts writes after these steps, and no assumption could change what happens to them.
+    #[cfg(feature = "cli")]
+    pub(crate) fn is_certain_to_survive(&self, steps: &[Step]) -> bool {
+        Analysis::of(self).is_ok_and(|analysis| {
+            analysis.outcome(steps).writes == Answer::Yes
+                && (1..=steps.len()).all(|count| analysis.data_doubts(&steps[..count]) == 0)
+        })
     }
 }

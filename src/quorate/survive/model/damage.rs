@@ -65,6 +65,11 @@ impl Damage {
         self.nodes.dedup();
     }
 
+    /// The same link failures, with all nodes running.
+    pub fn links_only(&self) -> Self {
+        Self { nodes: Vec::new(), sites: 0, ..self.clone() }
+    }
+
     /// Whether a node at this place has been lost.
     pub fn has(&self, node: usize, place: usize) -> bool {
         self.sites >> place & 1 == 1 || self.nodes.binary_search(&node).is_ok()

@@ -70,7 +70,7 @@ impl Durability {
             Risk::Unfenced => (Answer::Depends, words!("can lose data without fencing"), none),
             Risk::NoCopy => (
                 Answer::Depends,
-                words!("loses all data unless a disk is recovered"),
+                words!("loses data unless a disk is recovered"),
                 if rule.needs_manual_restart() { recovery() } else { none },
             ),
             Risk::IfForced => (Answer::Depends, rule.data_at_risk(), recovery()),

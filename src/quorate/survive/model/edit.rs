@@ -35,8 +35,13 @@ impl Cluster {
             arbiters += usize::from(node.arbiter);
             nodes.push(node);
         }
-        let mut cluster =
-            Self { system, nodes, options: serde_json::Map::new(), assumptions: Vec::new(), ..self.clone() };
+        let mut cluster = Self {
+            system,
+            nodes,
+            options: serde_json::Map::new(),
+            assumptions: self.common_assumptions(),
+            ..self.clone()
+        };
         cluster.partitions.clear();
         if system.fails_over() {
             cluster.complete_failover();

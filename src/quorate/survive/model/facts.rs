@@ -154,6 +154,12 @@ impl Cluster {
             .collect()
     }
 
+    /// The assumptions that still apply under another system.
+    pub(super) fn common_assumptions(&self) -> Vec<String> {
+        let is_common = |id: &&String| COMMON.iter().any(|fact| id.split(':').next() == Some(fact.id));
+        self.assumptions.iter().filter(is_common).cloned().collect()
+    }
+
     /// A copy with one option set.
     pub(in crate::survive) fn with_option(&self, name: &str, value: impl Into<Value>) -> Self {
         let mut cluster = self.clone();

@@ -66,7 +66,10 @@ impl Cluster {
             let path = format!("nodes[{index}].host");
             check_name(&node.host, || path.clone())?;
             // A typo must not create a separate machine, which would improve the result.
-            let is_alike = |name: &str| name.trim().to_lowercase() == node.host.trim().to_lowercase();
+            let plain = |name: &str| name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+            let is_node =
+                self.nodes.iter().any(|other| other.name == node.host && other.machine() == node.host);
+            let is_alike = |name: &str| !is_node && plain(name) == plain(&node.host);
             let is_meant = |other: &&Member| {
                 other.machine() != node.host && (is_alike(&other.name) || is_alike(other.machine()))
             };

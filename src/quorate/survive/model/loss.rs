@@ -97,13 +97,12 @@ impl Cluster {
                 (a != b).then_some(Loss::Link(a, b))
             })
         };
-        let node = |name: &str| self.nodes.iter().position(|node| node.name == name);
+        let node = |name: &str| {
+            let named = self.nodes.iter().position(|node| node.name == name);
+            named.filter(|node| !self.is_guest(*node)).or_else(|| self.node_for_host(name)).or(named)
+        };
         let isolated = name.strip_suffix(BETWEEN[0]).filter(|_| self.system.fails_over()).and_then(node);
-        let found = node(name)
-            .or_else(|| self.node_for_host(name))
-            .map(Loss::Node)
-            .or_else(|| site(name).map(Loss::Site))
-            .or_else(link);
+        let found = node(name).map(Loss::Node).or_else(|| site(name).map(Loss::Site)).or_else(link);
         found.or(isolated.map(Loss::Isolation)).ok_or_else(|| {
             let nodes = self.node_names(name);
             let expected = match self.sites.as_slice() {

@@ -30,6 +30,49 @@ impl Cluster {
         self.carry_options(&before);
     }
 
+    /// Renames a node, and updates the hosts, partitions and assumptions that refer to it.
+    #[doc(hidden)]
+    pub fn rename_node(&mut self, node: usize, name: &str) {
+        let Some(own) = self.nodes.get_mut(node) else { return };
+        let old = std::mem::replace(&mut own.name, name.to_owned());
+        for id in &mut self.assumptions {
+            if let Some((fact, _)) = id.split_once(':').filter(|(_, subject)| *subject == old) {
+                *id = format!("{fact}:{name}");
+            }
+        }
+        let hosts = self.nodes.iter_mut().map(|node| &mut node.host);
+        let replicas = self
+            .partitions
+            .iter_mut()
+            .flat_map(|own| own.replicas.iter_mut().chain(&mut own.lagging).chain(&mut own.leader));
+        for reference in hosts.chain(replicas).filter(|reference| **reference == old) {
+            name.clone_into(reference);
+        }
+    }
+
+    /// Removes a node and its replicas. The other nodes on its machine still share that machine.
+    ///
+    /// If the node had the only replica of a partition, the cluster then fails [`Cluster::check`].
+    #[doc(hidden)]
+    pub fn remove_node(&mut self, node: usize) {
+        if node >= self.nodes.len() {
+            return;
+        }
+        let old = self.nodes.remove(node).name;
+        let mut guests = self.nodes.iter_mut().filter(|node| node.host == old);
+        if let Some(first) = guests.next() {
+            first.host.clear();
+            guests.for_each(|guest| guest.host.clone_from(&first.name));
+        }
+        for own in &mut self.partitions {
+            own.replicas.retain(|name| *name != old);
+            own.lagging.retain(|name| *name != old);
+            if own.leader.as_ref() == Some(&old) {
+                own.leader = own.replicas.iter().find(|name| !own.lagging.contains(name)).cloned();
+            }
+        }
+    }
+
     /// Sets a node's group. ZooKeeper has groups for all voters or for none, so the others get the first, or lose theirs.
     pub fn group(&mut self, node: usize, group: Option<u64>) {
         for (index, own) in self.nodes.iter_mut().enumerate().filter(|(_, own)| !own.learner) {

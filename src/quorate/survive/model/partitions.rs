@@ -66,42 +66,13 @@ impl Partition {
 }
 
 impl Cluster {
-    /// Renames a node, and updates the hosts and partitions that refer to it.
-    #[doc(hidden)]
-    pub fn rename_node(&mut self, node: usize, name: &str) {
-        let Some(own) = self.nodes.get_mut(node) else { return };
-        let old = std::mem::replace(&mut own.name, name.to_owned());
-        let hosts = self.nodes.iter_mut().map(|node| &mut node.host);
-        let replicas = self
-            .partitions
-            .iter_mut()
-            .flat_map(|own| own.replicas.iter_mut().chain(&mut own.lagging).chain(&mut own.leader));
-        for reference in hosts.chain(replicas).filter(|reference| **reference == old) {
-            name.clone_into(reference);
+    /// A copy with an option set for the cluster and for every topic, except those that already have a higher number.
+    pub(in crate::survive) fn with_option_everywhere(&self, name: &str, value: Value) -> Self {
+        let mut cluster = self.with_option(name, value.clone());
+        for own in &mut cluster.partitions {
+            own.options.retain(|id, old| id != name || old.as_u64() > value.as_u64());
         }
-    }
-
-    /// Removes a node and its replicas. The other nodes on its machine still share that machine.
-    ///
-    /// If the node had the only replica of a partition, the cluster then fails [`Cluster::check`].
-    #[doc(hidden)]
-    pub fn remove_node(&mut self, node: usize) {
-        if node >= self.nodes.len() {
-            return;
-        }
-        let old = self.nodes.remove(node).name;
-        let mut guests = self.nodes.iter_mut().filter(|node| node.host == old);
-        if let Some(first) = guests.next() {
-            first.host.clear();
-            guests.for_each(|guest| guest.host.clone_from(&first.name));
-        }
-        for own in &mut self.partitions {
-            own.replicas.retain(|name| *name != old);
-            own.lagging.retain(|name| *name != old);
-            if own.leader.as_ref() == Some(&old) {
-                own.leader = own.replicas.iter().find(|name| !own.lagging.contains(name)).cloned();
-            }
-        }
+        cluster
     }
 
     pub(super) fn check_partitions(&self) -> Result<(), Refusal> {

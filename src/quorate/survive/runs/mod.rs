@@ -145,7 +145,7 @@ impl Cluster {
     /// What holds after some steps, and how a write is lost if one is; `None` if there are no steps.
     fn answer(&self, steps: &[Step]) -> Option<Words> {
         let analysis = steps.first().and_then(|_| Analysis::of(self).ok())?;
-        let (Assessment { verdict, why, depends_on, .. }, data) =
+        let (Assessment { verdict, finding, depends_on, .. }, data) =
             (analysis.assess(steps), analysis.durability(steps));
         let name = |loss: &Loss| match *loss {
             Loss::Link(one, other) => {
@@ -157,15 +157,16 @@ impl Cluster {
         let lost = phrases::in_turn(
             steps.iter().map(|step| phrases::all_of(step.losses.iter().map(name).collect())).collect(),
         );
+        // This is a caption, so the details are left to the row.
+        let why = match depends_on.is_empty() {
+            true => finding.why(self, steps),
+            false => words!("The simulation shows the case in which the assumptions hold."),
+        };
         let why = if data.loses == Answer::Yes {
             phrases::then(why, words!("Acknowledged writes can be lost."))
         } else {
             why
         };
-        let caveat = depends_on
-            .first()
-            .map(|_| words!("The simulation shows the case in which the assumptions hold."));
-        let why = phrases::then(why, caveat.unwrap_or_default());
         Some(match steps.iter().all(|step| step.clean) {
             true => words!("After a clean shutdown of {lost}: {verdict}. {why}", lost, verdict, why),
             false => words!("Without {lost}: {verdict}. {why}", lost, verdict, why),

@@ -46,7 +46,8 @@ pub(super) fn with_differences(
     steps: &[Step],
 ) -> Words {
     let caveat = (cluster.system.descriptor().model.caveat)(cluster, run, steps);
-    let merged = cast.controller.as_ref().map(|_| {
+    let matters = || steps.is_empty() || cluster.after(steps).writes == Answer::No;
+    let merged = cast.controller.as_ref().filter(|_| matters()).map(|_| {
         let members = cluster.nodes.iter().filter(|node| node.arbiter).map(|node| phrases::name(&node.name));
         words!(
             "One simulated node represents {members}, and it is down if they lose their quorum.",

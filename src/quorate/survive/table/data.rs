@@ -21,8 +21,9 @@ pub(super) fn advice(analysis: &Analysis<'_>, units: &[Unit], rows: &[Row]) -> O
     let Remedy { options, effect } =
         first_loss(rows).and(before.remedy()).filter(|remedy| !remedy.options.is_empty())?;
     let settings = phrases::all_of(options.iter().map(|(name, value)| setting(name, value)).collect());
-    let cluster =
-        options.into_iter().fold(analysis.cluster.clone(), |own, (name, value)| own.with_option(name, value));
+    let cluster = options
+        .into_iter()
+        .fold(analysis.cluster.clone(), |own, (name, value)| own.with_option_everywhere(name, value));
     let (after, mut cases) = (cluster.checked_rule().ok()?, review::cases(units, rows));
     cases.retain(|case| before.sole_holders(&case.steps).is_some());
     let loses = |case: &&Case<'_>| after.sole_holders(&case.steps).is_some();

@@ -201,9 +201,9 @@ impl Survey {
             }
             let mark = match row.outcome.writes {
                 Answer::Yes if row.is_split_brain || row.loses_writes == Answer::Yes => '!',
-                Answer::Yes => '✓',
+                Answer::Yes if row.depends_on.is_empty() => '✓',
                 Answer::No => '✕',
-                Answer::Depends | Answer::NotApplicable => '?',
+                Answer::Yes | Answer::Depends | Answer::NotApplicable => '?',
             };
             let verdict = both(&row.verdict, &row.data);
             let (lost, verdict) = (row.lost.get(lang), verdict.get(lang));

@@ -57,7 +57,8 @@ pub(super) fn with_drawbacks(
     units: &[Unit],
     rows: &[Row],
 ) -> Option<Advice> {
-    let after = advice.cluster.checked_rule().ok().filter(|rule| rule.judge(&[]).verdict.writes())?;
+    let changed = Analysis::of(&advice.cluster).ok().filter(|own| own.rule.judge(&[]).verdict.writes())?;
+    let (after, mut doubts) = (&changed.rule, 0);
     let racks = advice.cluster.racks();
     let (mut stopping, mut losing) = (Vec::new(), Vec::new());
     for case in cases(units, rows) {
@@ -73,7 +74,10 @@ pub(super) fn with_drawbacks(
         } else {
             vec![Step::lose(case.units.iter().flat_map(losses).collect())]
         };
-        if analysis.rule.judge(&case.steps).verdict.writes() && !after.judge(&steps).verdict.writes() {
+        let (old, new) = (analysis.rule.judge(&case.steps).verdict, after.judge(&steps).verdict);
+        let open = changed.doubts(&steps, new);
+        doubts |= open | changed.data_doubts(&steps);
+        if old.writes() && (!new.writes() || open != 0 && analysis.doubts(&case.steps, old) == 0) {
             stopping.push(case);
         } else if after.sole_holders(&steps).is_some()
             && Risk::of(analysis.cluster, analysis.rule.as_ref(), &case.steps) > Risk::NoCopy
@@ -103,6 +107,9 @@ pub(super) fn with_drawbacks(
                 lost = case.name()
             ),
         );
+    }
+    if doubts != 0 {
+        drawbacks = words!("{drawbacks} This assessment relies on the assumptions.", drawbacks);
     }
     Some(Advice { text: phrases::then(advice.text, drawbacks), ..advice })
 }

@@ -53,7 +53,7 @@ pub struct Row {
     pub leader: Option<usize>,
     /// What the cluster can still do.
     pub outcome: Outcome,
-    /// The entries of [`Cluster::assumptions`] on which the outcome depends.
+    /// The entries of [`Cluster::assumptions`] on which the outcome or the loss of data depends.
     pub depends_on: Vec<String>,
     /// Whether both sides of a split go on, in a system in which only one should.
     pub is_split_brain: bool,
@@ -149,8 +149,8 @@ impl Cluster {
         let (assumptions, mut notes) = (analysis.assumptions(), analysis.notes());
         notes.push((self.system.profile().recovery)());
         let unavailable = availability::unavailable(self, rule);
-        // The first node forms no cluster merely by starting: that takes a bootstrap, which is not modelled.
         let checked = |advice| review::with_drawbacks(advice, &analysis, &units, &rows);
+        // The first node forms no cluster merely by starting: that takes a bootstrap, which is not modelled.
         let advice = self
             .has_started()
             .then(|| advice::best(self, rule, &units, &weak, unavailable))
@@ -163,7 +163,9 @@ impl Cluster {
         }
         let doubts =
             rows.iter().fold(0, |all, row| all | analysis.doubts(&row.steps, rule.judge(&row.steps).verdict));
-        let qualified = |text: Words| if doubts == 0 { text } else { conditional(text) };
+        // Only one and two failures are tried exhaustively under other assumptions.
+        let is_open = doubts != 0 || weak.tolerance() > Some(2) && analysis.has_unknowns();
+        let qualified = |text: Words| if is_open { conditional(text) } else { text };
         weakness = qualified(weakness);
         if doubts != 0 {
             weakness = words!(
@@ -174,10 +176,9 @@ impl Cluster {
         }
         let doubtful = rows
             .iter()
-            .filter(|row| row.group == Group::Nodes && !row.depends_on.is_empty())
+            .filter(|row| row.group == Group::Nodes && row.outcome.writes != Answer::Yes)
             .flat_map(|row| &row.steps);
-        // Only one and two failures are tried exhaustively under other assumptions.
-        let certain = doubtful.map(|step| step.losses.len() - 1).chain((doubts != 0).then_some(2));
+        let certain = doubtful.map(|step| step.losses.len().saturating_sub(1)).chain(is_open.then_some(2));
         let tolerance = weak.tolerance().map(|most| certain.fold(most, usize::min));
         Survey {
             rule: rule.sentence(),

@@ -23,7 +23,7 @@ fn only_the_results_that_a_fact_could_change_depend_on_it() {
             .expect("an answer");
         assert_eq!([&said["writes"], &said["loses_writes"]], expected, "{id} {lost}");
         assert_eq!(said["verdict"] == "depends on knob", expected[0] == "depends");
-        assert_eq!(said["depends_on"] == json!([id]), expected[0] == "depends");
+        assert_eq!(said["depends_on"] == json!([id]), expected.contains(&"depends"));
         assert_eq!(said["assumptions"][0]["id"], id);
     }
 }
@@ -50,4 +50,26 @@ fn an_unknown_assumption_is_rejected() {
     for id in ["luck", "unused:\u{1b}[2J"] {
         assert_eq!(assuming(id).check().expect_err(id).path, "assumptions[0]");
     }
+}
+
+#[test]
+fn edits_keep_the_assumptions() {
+    let mut cluster = assuming("lag:pg-2");
+    cluster.rename_node(1, "other");
+    assert_eq!(cluster.assumptions, ["lag:other"]);
+    assert_eq!(
+        assuming("unread-lines").with_system(crate::survive::System::Etcd).assumptions,
+        ["unread-lines"]
+    );
+}
+
+#[test]
+fn advice_mentions_a_row_that_becomes_uncertain() {
+    let mut cluster = assuming("setting:synchronous_mode_strict");
+    cluster.remove_node(2);
+    let text = cluster.survey().data_advice.expect("advice").text.en;
+    assert!(
+        text.contains("a single failure can then stop writes") && text.contains("relies on the assumptions"),
+        "{text}"
+    );
 }

@@ -32,6 +32,7 @@ fn an_answer_says_whether_writes_go_on_and_whether_any_is_lost() {
         ("three-sentinels", json!({"min-replicas-to-write": 1}), "redis-2,redis-3", ["no", "no"]),
         ("semi-synchronous", json!({}), "db-1", ["yes", "no"]),
         ("semi-synchronous", json!({}), "db-1..", ["yes", "yes"]),
+        ("semi-synchronous", json!({}), "db-1,db-3..", ["yes", "yes"]),
         ("semi-synchronous", never, "db-1..", ["yes", "no"]),
         ("two-standbys", json!({}), "pg-1", ["yes", "yes"]),
         ("two-standbys", json!({}), "etcd", ["no", "no"]),
@@ -110,6 +111,9 @@ fn a_safe_answer_says_what_it_rests_on() {
         ask("three-brokers", json!({"acks": "1"}), json!({"stop": ["broker-1"]}))["loses_writes"],
         "yes"
     );
+    for (stopped, loses) in [(json!(["pg-1"]), "no"), (json!(["pg-1", "pg-1.."]), "yes")] {
+        assert_eq!(ask("two-standbys", json!({}), json!({"stop": stopped}))["loses_writes"], loses);
+    }
     let none_left =
         ask("three-sentinels", json!({}), json!({"lose": ["redis-1", "redis-2", "redis-3"]})).to_string();
     assert!(

@@ -71,7 +71,7 @@ fn the_nodes_of_a_machine_share_a_site() {
 
 #[test]
 fn a_misspelled_or_indirect_host_is_rejected() {
-    for hosts in [["a", "B", "c"], ["a", "q1", "c"]] {
+    for hosts in [["a", "B", "c"], ["a", "b-", "c"], ["a", "q1", "c"]] {
         assert_eq!(
             Cluster::from_value(&document("kafka", &hosts)).expect_err("a wrong host").path,
             "nodes[4].host"
@@ -86,4 +86,26 @@ fn a_later_failure_may_hit_whichever_replica_was_promoted() {
         let lost = format!("redis-1 sentinel-1,sentinel-2,{replica}");
         assert_eq!(cluster.after(&steps(&cluster, &lost)).writes, Answer::Depends);
     }
+}
+
+#[test]
+fn a_host_that_is_named_after_its_arbiter_is_lost_as_a_whole() {
+    let mut document = document("postgresql-patroni", &["q1"]);
+    document["nodes"][0]["host"] = json!("q1");
+    assert_eq!(
+        Cluster::from_value(&document).expect("a cluster").loss("q1"),
+        Ok(crate::survive::Loss::Node(0))
+    );
+}
+
+#[test]
+fn the_tolerance_of_a_large_cluster_is_exact() {
+    let node = |id| json!({"name": format!("m{id}"), "nosync": id >= 10, "host": if (6..10).contains(&id) { "h" } else { "" }});
+    let options = json!({"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": u32::MAX, "rpl_semi_sync_source_wait_for_replica_count": 2});
+    let nodes: Vec<Value> = (0..14).map(node).collect();
+    let cluster =
+        Cluster::from_value(&json!({"system": "mysql-semisync", "nodes": nodes, "options": options}))
+            .expect("a cluster");
+    assert_eq!(cluster.after(&steps(&cluster, "m1,m2,m3,m4,m6")).writes, Answer::No);
+    assert_eq!(cluster.survey().tolerance, Some(4));
 }

@@ -14,7 +14,9 @@ pub(super) use rule::Failover;
 
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Words, words};
+use crate::survive::model::Loss;
 use crate::survive::model::durability::Remedy;
+use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::finding::{Clause, Tally, Verdict};
 use serde_json::Value;
 
@@ -41,6 +43,14 @@ pub(super) trait Controller {
     /// As `Rule::tunings`.
     fn tunings(&self) -> Vec<(&'static str, Value)> {
         Vec::new()
+    }
+    /// The replicas that the settings refer to by name.
+    fn named(&self) -> NodeSet {
+        NodeSet::EMPTY
+    }
+    /// The conditions under which a primary that shuts down cleanly loses no write.
+    fn drain_condition(&self) -> Option<Words> {
+        None
     }
     /// Whether any member of the arbiters' quorum can serve a server. Otherwise, the server must reach their leader.
     fn forwards(&self) -> bool {
@@ -125,3 +135,21 @@ pub(super) fn undetermined(_: Words, _: Tally) -> Words {
         "Some of the remaining nodes cannot reach each other, so timing decides whether a stable primary is elected"
     )
 }
+
+pub(super) const CONTROLLER_SITES: Fact = Fact {
+    is_open: |cluster, _| {
+        !cluster.sites.is_empty() && cluster.at(None).any(|node| cluster.nodes[node].arbiter)
+    },
+    scope: Scope::When(|_, steps| {
+        steps.iter().flat_map(|step| &step.losses).any(|loss| matches!(loss, Loss::Site(_) | Loss::Link(..)))
+    }),
+    ..Fact::new(
+        "controller-sites",
+        |_| words!("the sites of the quorum members"),
+        |_| {
+            words!(
+                "Controllers and store members without a site are assumed to run outside the servers' sites. Assign a site to each of them."
+            )
+        },
+    )
+};

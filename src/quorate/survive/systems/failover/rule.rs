@@ -7,15 +7,14 @@ use super::{Controller, Net, State, primary_stays};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::check::{refusal, wrong_nodes};
-use crate::survive::model::damage::Damage;
+use crate::survive::model::damage::{Damage, NOWHERE};
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Finding, Tally, Verdict};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Answer, Attribute, Cluster, Loss, Member, Step, System, phrases};
 use serde_json::Value;
-
-/// The number of node sets after which the search for the smallest fatal set relies on likely candidates.
-const SEARCHED_MAX: usize = 1_024;
+use std::cell::{Ref, RefCell};
+use std::collections::VecDeque;
 
 /// One possible course of the last step.
 #[derive(Clone, Copy)]
@@ -32,9 +31,11 @@ pub(in crate::survive) struct Failover {
     /// For each node, the nodes that fail with it.
     lost_with: Vec<NodeSet>,
     /// The servers that replicate the data.
-    pub servers: NodeSet,
+    servers: NodeSet,
     /// The first primary.
     pub primary: NodeId,
+    /// The steps of the latest question, and their history. The next question usually starts with the same steps.
+    latest: RefCell<(Vec<Step>, Vec<Vec<Transition>>)>,
 }
 
 fn ambiguous(_: Words, _: Tally) -> Words {
@@ -74,6 +75,7 @@ impl Failover {
             lost_with,
             servers,
             primary,
+            latest: RefCell::default(),
         })
     }
 
@@ -95,7 +97,11 @@ impl Failover {
             .minus(self.taken_by(&damage.nodes));
         let reach = |id: NodeId| {
             let places = if up.contains(id) { damage.reach(self.nodes[id.index()].place()) } else { 0 };
-            let reached = up.and(self.such(|_, other| places >> other.place() & 1 == 1));
+            let reached = if places == damage.reach(NOWHERE) {
+                up
+            } else {
+                up.and(self.such(|_, other| places >> other.place() & 1 == 1))
+            };
             let islands = damage.isolated.iter().filter_map(|node| self.lost_with.get(*node));
             islands.fold(reached, |reached, island| {
                 if island.contains(id) { reached.and(*island) } else { reached.minus(*island) }
@@ -111,9 +117,12 @@ impl Failover {
         }
     }
 
-    fn settle(&self, net: &Net, before: State, is_clean: bool) -> Transition {
+    /// In a clean shutdown, `draining` is the network over which the primary can send its last writes.
+    fn settle(&self, net: &Net, before: State, draining: Option<&Net>) -> Transition {
         let mut after = self.controller.settle(net, &before);
-        let has_drained = is_clean && self.controller.drains() && !net.up.contains(before.primary);
+        let has_drained = draining.is_some_and(|links| links.reach(before.primary).contains(after.primary))
+            && self.controller.drains()
+            && !net.up.contains(before.primary);
         if has_drained && before.in_sync.contains(after.primary) {
             after.lost_with = None;
         }
@@ -129,7 +138,7 @@ impl Failover {
     }
 
     /// Every way in which the cluster can settle from these states. In the first, the first candidate wins.
-    fn transitions(&self, mut net: Net, states: &[State], is_clean: bool) -> Vec<Transition> {
+    fn transitions(&self, mut net: Net, states: &[State], draining: Option<&Net>) -> Vec<Transition> {
         let registrations = match self.system.has_controller() {
             true => net.registrations(self.controller.forwards()),
             false => vec![NodeSet::EMPTY],
@@ -141,7 +150,7 @@ impl Failover {
             net.registered = registered;
             for winner in std::iter::once(None).chain(net.servers.and(net.up).iter().map(Some)) {
                 net.winner = winner;
-                let next = self.settle(&net, before, is_clean);
+                let next = self.settle(&net, before, draining);
                 if all.iter().all(|known| !known.after.is_like(&next.after)) {
                     all.push(next);
                 }
@@ -153,10 +162,8 @@ impl Failover {
         all
     }
 
-    /// The possible transitions at the start, and for each step.
-    fn history(&self, steps: &[Step]) -> Vec<Vec<Transition>> {
-        let mut damage = Damage::default();
-        let net = self.net(&damage);
+    fn start(&self) -> Vec<Transition> {
+        let net = self.net(&Damage::default());
         let start = State {
             primary: self.primary,
             in_sync: net.replicas(self.primary),
@@ -167,13 +174,24 @@ impl Failover {
             tally: Tally::default(),
             clause: primary_stays,
         };
-        let mut history = vec![self.transitions(net, &[start], false)];
-        for (index, step) in steps.iter().enumerate() {
-            damage.take(step);
+        self.transitions(net, &[start], None)
+    }
+
+    /// The possible transitions at the start, and for each step.
+    fn history(&self, steps: &[Step]) -> Ref<'_, [Vec<Transition>]> {
+        let (mut known, mut history) = self.latest.take();
+        let common = known.iter().zip(steps).take_while(|(known, step)| known == step).count();
+        known.truncate(common);
+        history.resize_with(common + 1, || self.start());
+        for (index, step) in steps.iter().enumerate().skip(common) {
+            let damage = Damage::of(&steps[..=index]);
+            let links = step.clean.then(|| self.net(&damage.links_only()));
             let states: Vec<State> = history[index].iter().map(|own| own.after).collect();
-            history.push(self.transitions(self.net(&damage), &states, step.clean));
+            history.push(self.transitions(self.net(&damage), &states, links.as_ref()));
+            known.push(step.clone());
         }
-        history
+        self.latest.replace((known, history));
+        Ref::map(self.latest.borrow(), |(_, history)| history.as_slice())
     }
 
     /// The primary at the start and after each step, if the first candidate always wins.
@@ -182,25 +200,44 @@ impl Failover {
     }
 
     fn last(&self, steps: &[Step]) -> Vec<Transition> {
-        self.history(steps).swap_remove(steps.len())
+        self.history(steps)[steps.len()].clone()
+    }
+
+    /// A node for each running machine, grouped by the effect that their crashes have on writes.
+    fn machines(&self) -> Vec<Vec<usize>> {
+        let (started, named) = (self.such(|_, node| node.started), self.controller.named());
+        let role = |id: NodeId| {
+            let node = &self.nodes[id.index()];
+            (
+                [
+                    id == self.primary,
+                    named.contains(id),
+                    node.arbiter,
+                    node.priority > 0.0,
+                    node.sync,
+                    node.nosync,
+                ],
+                node.lag,
+            )
+        };
+        let roles = |node: usize| self.lost_with[node].and(started).iter().map(role);
+        let (mut groups, mut seen) = (Vec::<Vec<usize>>::new(), NodeSet::EMPTY);
+        for id in started.and(self.servers).iter().chain(started.iter()) {
+            if seen.contains(id) {
+                continue;
+            }
+            seen = seen.or(self.lost_with[id.index()]);
+            match groups.iter_mut().find(|group| roles(group[0]).eq(roles(id.index()))) {
+                Some(group) => group.push(id.index()),
+                None => groups.push(vec![id.index()]),
+            }
+        }
+        groups
     }
 
     /// A course of the last step that loses a write.
     fn losing(&self, steps: &[Step]) -> Option<Transition> {
         self.last(steps).into_iter().find(|own| own.after.lost_with.is_some())
-    }
-
-    /// A smallest set of these nodes whose crash can stop writes, unless there are too many sets to try.
-    fn smallest_fatal(&self, nodes: &[usize]) -> Option<Vec<usize>> {
-        let mut sets: Vec<(usize, Vec<usize>)> = vec![(0, Vec::new())];
-        for index in 0..SEARCHED_MAX {
-            let (from, set) = sets.get(index)?.clone();
-            if !self.judge(&[Step::of_nodes(&set)]).verdict.writes() {
-                return Some(set);
-            }
-            sets.extend((from..nodes.len()).map(|next| (next + 1, [&set[..], &[nodes[next]]].concat())));
-        }
-        None
     }
 }
 
@@ -243,7 +280,11 @@ impl Rule for Failover {
                     have
                 )
             });
-        phrases::then(shared.unwrap_or_default(), quorum.unwrap_or_default())
+        let drain = self
+            .controller
+            .drain_condition()
+            .filter(|_| steps.last().is_some_and(|step| step.clean) && self.has_failed_over(steps));
+        [shared, quorum, drain].into_iter().flatten().fold(Words::default(), phrases::then)
     }
 
     fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
@@ -285,30 +326,19 @@ impl Rule for Failover {
     }
 
     fn worst_orders(&self) -> Vec<Vec<usize>> {
-        let started = self.such(|id, node| node.started && id != self.primary);
-        let indices = |nodes: NodeSet| nodes.and(started).iter().map(NodeId::index).collect::<Vec<_>>();
-        let (primary, mut replicas) = ([self.primary.index()], indices(self.servers));
-        // These are the arbiters, and the servers whose machines they run on.
-        let mut arbiters = indices(
-            self.such(|id, _| self.lost_with[id.index()].iter().any(|own| self.nodes[own.index()].arbiter)),
-        );
-        arbiters.sort_by_key(|node| usize::MAX - self.lost_with[*node].len());
-        let others = arbiters.iter().filter(|node| !replicas.contains(node));
-        if let Some(set) =
-            self.smallest_fatal(&primary.iter().chain(&replicas).chain(others).copied().collect::<Vec<_>>())
-        {
-            return vec![set];
+        let machines = self.machines();
+        // A breadth-first search. Of machines that are interchangeable, only the first ones are tried.
+        let mut sets = VecDeque::from([(0, Vec::new())]);
+        while let Some((from, set)) = sets.pop_front() {
+            if !self.judge(&[Step::of_nodes(&set)]).verdict.writes() {
+                return vec![set];
+            }
+            for (kind, nodes) in machines.iter().enumerate().skip(from) {
+                let next = nodes.iter().find(|node| !set.contains(node));
+                sets.extend(next.map(|next| (kind, [&set[..], &[*next]].concat())));
+            }
         }
-        replicas.sort_by_key(|node| {
-            let node = &self.nodes[*node];
-            (!node.sync, node.priority == 0.0 || node.nosync, node.lag)
-        });
-        vec![
-            [&primary[..], &replicas].concat(),
-            [&primary[..], &arbiters].concat(),
-            [&arbiters[..], &primary].concat(),
-            replicas,
-        ]
+        Vec::new()
     }
 
     fn data_caveat(&self) -> Option<Words> {
@@ -329,6 +359,18 @@ impl Rule for Failover {
             arbiters.iter().find(|id| arbiters.len() == 1 && cluster.on_machine_of(id.index()).len() == 1);
         if let Some(id) = only.filter(|_| self.system.has_controller()) {
             all.push(words!("The node “{name}” represents a whole quorum. It is assumed to run on separate hosts, and to stay available when servers fail.", name = self.nodes[id.index()].name));
+        }
+        let alone = arbiters.iter().map(NodeId::index).filter(|node| cluster.on_machine_of(*node).len() == 1);
+        let hosts: Vec<Words> = alone
+            .map(|node| &self.nodes[node])
+            .filter(|node| node.machine() != node.name)
+            .map(|node| phrases::name(&node.host))
+            .collect();
+        if !hosts.is_empty() {
+            all.push(words!(
+                "No server is listed on {hosts}, so these hosts are assumed to be separate machines.",
+                hosts = phrases::one_of(hosts)
+            ));
         }
         all
     }

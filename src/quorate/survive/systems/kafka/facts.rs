@@ -5,7 +5,8 @@ use crate::model::{NodeId, NodeSet};
 use crate::scenario::words;
 use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
-use crate::survive::model::{Cluster, Loss, Member, SITES_MAX, Step, phrases};
+use crate::survive::model::{Cluster, Member, SITES_MAX, Step, phrases};
+use crate::survive::systems::failover::CONTROLLER_SITES;
 use crate::survive::systems::kraft::facts::LAGGING;
 
 pub(super) const ALL: &[Fact] = &[
@@ -147,13 +148,13 @@ pub(super) const STOPPED: Fact = Fact {
 
 pub(super) const CONTROLLERS: Fact = Fact {
     is_open: |cluster, _| arbiters(cluster).len() == 1 && !separate_machines(cluster, true).is_empty(),
-    scope: Scope::When(may_lose_unknown_quorum),
+    scope: Scope::When(may_lose_quorum),
     ..Fact::new(
         "controllers",
         |_| words!("where the controllers run"),
         |_| {
             words!(
-                "The controllers are unknown. There are assumed to be at least three, each on its own machine. Paste `controller.quorum.voters` or the output of `kafka-metadata-quorum describe --status`. For ZooKeeper, paste `zookeeper.connect` or `zoo.cfg`."
+                "The controllers are assumed to share no machine with a broker. Paste `controller.quorum.voters` or the output of `kafka-metadata-quorum describe --status`. For ZooKeeper, paste `zookeeper.connect` or `zoo.cfg`."
             )
         },
     )
@@ -204,30 +205,12 @@ pub(super) const INTERNAL_TOPICS: Fact = Fact::new(
 
 pub(super) const CONTROLLER_HOSTS: Fact = Fact {
     is_open: |cluster, _| !separate_machines(cluster, true).is_empty(),
-    scope: Scope::When(may_lose_listed_quorum),
+    scope: Scope::When(may_lose_quorum),
     ..Fact::new("controller-hosts", CONTROLLERS.name, |_| {
         words!(
             "Dedicated controllers and ZooKeeper servers are assumed to have their own machines. Paste `controller.quorum.voters` or `zoo.cfg`, and the output of `kafka-broker-api-versions`. Both must use host names, or both IP addresses."
         )
     })
-};
-
-pub(super) const CONTROLLER_SITES: Fact = Fact {
-    is_open: |cluster, _| {
-        !cluster.sites.is_empty() && cluster.at(None).any(|node| cluster.nodes[node].arbiter)
-    },
-    scope: Scope::When(|_, steps| {
-        steps.iter().flat_map(|step| &step.losses).any(|loss| matches!(loss, Loss::Site(_) | Loss::Link(..)))
-    }),
-    ..Fact::new(
-        "controller-sites",
-        |_| words!("the controllers' sites"),
-        |_| {
-            words!(
-                "Controllers without a site are assumed to run outside the brokers' sites. Assign a site to each controller."
-            )
-        },
-    )
 };
 
 pub(super) const BROKER_HOSTS: Fact = Fact::new(
@@ -297,13 +280,8 @@ fn failed(cluster: &Cluster, steps: &[Step]) -> (NodeSet, usize) {
     (down, separate_machines(cluster, false).iter().filter(|machine| machine.minus(down).is_empty()).count())
 }
 
-/// Whether three controllers that are spread over the brokers' machines could lose their quorum.
-fn may_lose_unknown_quorum(cluster: &Cluster, steps: &[Step]) -> bool {
-    failed(cluster, steps).1 > usize::from(separate_machines(cluster, false).len() > 2)
-}
-
 /// Whether the quorum is lost if each failed broker's machine is also the machine of a dedicated controller.
-fn may_lose_listed_quorum(cluster: &Cluster, steps: &[Step]) -> bool {
+fn may_lose_quorum(cluster: &Cluster, steps: &[Step]) -> bool {
     let ((down, brokers), mut machines) = (failed(cluster, steps), separate_machines(cluster, true));
     machines.sort_by_cached_key(|machine| u64::MAX - machine.minus(down).len() as u64);
     let (voters, lost) = (arbiters(cluster), machines.into_iter().take(brokers).fold(down, NodeSet::or));

@@ -7,6 +7,7 @@ use crate::survive::input::hosts::{self, Kind, kind};
 use crate::survive::input::source::lines;
 use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, SITES_MAX, System};
+use crate::survive::systems::failover::CONTROLLER_SITES;
 use crate::survive::systems::kraft::import::{PUBLIC_ID_MAX, Voter};
 use crate::survive::systems::kraft::properties::Property;
 use std::collections::BTreeSet;
@@ -125,7 +126,7 @@ pub(super) fn cluster(
     for (fact, applies) in [
         (&facts::CONTROLLERS, has_no_quorum),
         (&facts::CONTROLLER_HOSTS, has_separate && !are_known),
-        (&facts::CONTROLLER_SITES, has_separate || has_no_quorum),
+        (&CONTROLLER_SITES, has_separate || has_no_quorum),
         (
             &facts::BROKER_HOSTS,
             brokers.len() > 1 && servers[..brokers.len()].iter().any(|own| own.hosts.is_empty()),

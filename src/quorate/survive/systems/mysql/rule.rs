@@ -86,8 +86,10 @@ impl Controller for MySql {
         if continues_alone {
             (state.verdict, state.clause) = (Verdict::BothSides, unfenced);
         }
-        let lost_with =
-            first(if continues_alone || had_timed_out { 0 } else { count }, acknowledging.minus(left));
+        let lost_with = first(
+            if continues_alone || had_timed_out { 0 } else { count },
+            acknowledging.minus(net.reach(new)),
+        );
         State { in_sync: net.replicas(new), is_promoted: true, lost_with, ..state }
     }
 

@@ -7,7 +7,7 @@ use crate::scenario::words;
 use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::{Cluster, Member, Step, phrases};
-use crate::survive::systems::failover::Failover;
+use crate::survive::systems::failover::{CONTROLLER_SITES, Failover};
 use serde_json::Value;
 
 pub(super) const ALL: &[Fact] = &[
@@ -19,7 +19,7 @@ pub(super) const ALL: &[Fact] = &[
     LAG,
     STREAMING,
     STORE_HOSTS,
-    SMALL_STORE,
+    CONTROLLER_SITES,
     STORE_MEMBERS,
     STORE_VOTERS,
     SERVER_HOST,
@@ -120,29 +120,13 @@ pub(super) const STREAMING: Fact = Fact {
 
 pub(super) const STORE_HOSTS: Fact = Fact {
     is_open: |cluster, _| !unplaced(cluster).is_empty(),
-    scope: Scope::When(|cluster, steps| may_lose_store(cluster, steps, 1)),
+    scope: Scope::When(may_lose_store),
     ..Fact::new(
         "store-hosts",
         |_| words!("the store's hosts"),
         |_| {
             words!(
-                "The input does not show which store members share a host with a database. The store is assumed to run on separate hosts, or else to be spread across the database hosts. Add the output of `etcdctl member list` with addresses of the same kind as in `patronictl list`, or set each store member's `host`."
-            )
-        },
-    )
-};
-
-pub(super) const SMALL_STORE: Fact = Fact {
-    is_open: |cluster, _| {
-        cluster.nodes.iter().filter(|node| node.arbiter).count() == 1 && !unplaced(cluster).is_empty()
-    },
-    scope: Scope::When(|cluster, steps| may_lose_store(cluster, steps, 0)),
-    ..Fact::new(
-        "small-store",
-        |_| words!("the store's size and hosts"),
-        |_| {
-            words!(
-                "The input lists fewer than three store addresses, which may be on database hosts. The store is assumed to survive the loss of those hosts. Add the output of `etcdctl member list`, or add the store's members as arbiters, each with its `host`."
+                "The store is assumed to share no host with a database. Add the output of `etcdctl member list`, with the same kind of addresses as in `patronictl list`, or set the `host` of each store member."
             )
         },
     )
@@ -228,8 +212,8 @@ fn unplaced(cluster: &Cluster) -> NodeSet {
 }
 
 /// Whether the primary could lose the store if its unplaced members were on the database hosts. A store whose members
-/// are unknown tolerates the loss of `tolerated` hosts, provided that there are at least three.
-fn may_lose_store(cluster: &Cluster, steps: &[Step], tolerated: usize) -> bool {
+/// are unknown may have only one.
+fn may_lose_store(cluster: &Cluster, steps: &[Step]) -> bool {
     // The host of a stopped database can still run a store member.
     let mut running = cluster.clone();
     running.nodes.iter_mut().for_each(|node| node.started |= !node.arbiter);
@@ -239,9 +223,6 @@ fn may_lose_store(cluster: &Cluster, steps: &[Step], tolerated: usize) -> bool {
     let (net, hosts) = (machines.net(&Damage::of(steps)), hosts_without_store(cluster));
     let reach = net.reach(NodeId::at(rule.primaries(steps)[steps.len()]));
     let lost = hosts.iter().filter(|node| !reach.contains(NodeId::at(**node))).count();
-    if net.arbiters.len() == 1 {
-        return lost > if hosts.len() < 3 { 0 } else { tolerated };
-    }
     let lost = lost.min(reach.and(unplaced(cluster)).len());
     lost > 0 && reach.and(net.arbiters).len() - lost <= net.arbiters.len() / 2
 }

@@ -104,8 +104,7 @@ impl Patroni {
     /// Compares the standbys that can acknowledge a commit with the number that it needs.
     fn copies(&self, net: &Net, standbys: NodeSet) -> Tally {
         if self.mode == "off" && self.waits() {
-            let named = self.named.iter().fold(NodeSet::EMPTY, |all, tier| all.or(*tier));
-            return net.copies(standbys.and(named), self.named_count as u32);
+            return net.copies(standbys.and(self.named()), self.named_count as u32);
         }
         // If no standby is eligible, strict mode sets `synchronous_standby_names` to `*`, which matches any standby.
         net.copies(standbys, (self.waits() && self.is_strict).into())
@@ -248,6 +247,10 @@ impl Controller for Patroni {
         } else {
             self.race(net, before)
         }
+    }
+
+    fn named(&self) -> NodeSet {
+        self.named.iter().fold(NodeSet::EMPTY, |all, tier| all.or(*tier))
     }
 
     fn sentence(&self) -> Words {

@@ -196,6 +196,12 @@ impl Controller for Redis {
         )]
     }
 
+    fn drain_condition(&self) -> Option<Words> {
+        Some(words!(
+            "A clean shutdown protects writes only on Redis 7.0 or later, and only if the replicas catch up within `shutdown-timeout`."
+        ))
+    }
+
     fn window(&self, is_cut_off: bool, verdict: Verdict) -> Option<Words> {
         // With enough replicas on its side, the old primary never refuses.
         let goes_on = matches!(verdict, Verdict::BothSides | Verdict::OneSide);

@@ -1,15 +1,16 @@
 //! Finds the store's members, and the nodes that share a machine. Addresses are only compared, and never stored.
 
-use super::super::facts;
 use super::files::{File, Files};
 use super::list::Row;
 use crate::scenario::Refusal;
-use crate::survive::input::hosts::{self, host, kind};
+use crate::survive::input::hosts::{host, kind};
 use crate::survive::input::settings::switch;
-use crate::survive::input::{Report, names};
+use crate::survive::input::{Report, hosts, names};
 use crate::survive::model::Member;
 use crate::survive::model::facts::UNUSED;
 use crate::survive::systems::etcd;
+use crate::survive::systems::failover::CONTROLLER_SITES;
+use crate::survive::systems::patroni::facts;
 
 /// The settings that contain addresses of the store.
 const ENDPOINTS: [&str; 11] = [
@@ -70,12 +71,7 @@ fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
 }
 
 /// The store's voting members. Empty if they are unknown.
-fn store(
-    text: &str,
-    files: &Files<'_>,
-    servers: &[Machine],
-    report: &mut Report,
-) -> Result<Vec<(Member, Machine)>, Refusal> {
+fn store(text: &str, files: &Files<'_>, report: &mut Report) -> Result<Vec<(Member, Machine)>, Refusal> {
     let settings = || files.local.iter().flat_map(|file| &file.settings);
     let uses = |store: &str| settings().any(|own| own.path.starts_with(store));
     // With these settings, Patroni does not discover the other etcd members.
@@ -108,12 +104,7 @@ fn store(
         let stem = if is_other { "store" } else { "etcd" };
         return Ok((1..).map(|number| Member::new(format!("{stem}-{number}"))).zip(machines).collect());
     }
-    let may_share = |own: &Machine| {
-        own.hosts != ["localhost"]
-            && servers.iter().any(|server| own.is_same(server) || !own.is_comparable(server))
-    };
-    let may_be_small = machines.len() < 3 && machines.iter().any(may_share);
-    report.assume(if may_be_small { &facts::SMALL_STORE } else { &facts::STORE_HOSTS }, "");
+    report.assume(&facts::STORE_HOSTS, "");
     Ok(Vec::new())
 }
 
@@ -135,7 +126,7 @@ pub(super) fn place(
     };
     let mut machines: Vec<Machine> = rows.iter().map(machine).collect();
     let mut taken = nodes.iter().map(|node| node.name.clone()).collect();
-    for (node, machine) in store(text, files, &machines, report)? {
+    for (node, machine) in store(text, files, report)? {
         let is_taken = nodes.iter().any(|other| other.name.eq_ignore_ascii_case(&node.name));
         let name = names::unique(
             &if is_taken { format!("etcd-{}", node.name) } else { node.name.clone() },
@@ -153,11 +144,13 @@ pub(super) fn place(
         } else if index >= rows.len()
             && machines[..rows.len()].iter().any(|server| !own.is_comparable(server))
         {
-            let is_single = machines.len() == rows.len() + 1;
-            report.assume(if is_single { &facts::SMALL_STORE } else { &facts::STORE_HOSTS }, "");
+            report.assume(&facts::STORE_HOSTS, "");
         } else {
             report.assume(&facts::SEPARATE_HOSTS, "");
         }
+    }
+    if nodes.len() == rows.len() || nodes.iter().any(|node| node.arbiter && node.host.is_empty()) {
+        report.assume(&CONTROLLER_SITES, "");
     }
     Ok(())
 }
