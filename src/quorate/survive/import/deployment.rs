@@ -3,7 +3,7 @@
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::source::{lines, whole};
-use crate::survive::model::System;
+use crate::survive::model::{System, phrases};
 
 /// Keys that are typical of Helm charts.
 #[rustfmt::skip]
@@ -20,6 +20,11 @@ const UNSUPPORTED: [(&str, &str); 5] = [
     ("kind: rediscluster", "Redis Cluster"),
     ("kind: innodbcluster", "MySQL Group Replication"),
 ];
+
+/// The IDs of the assumptions which mean that the members were guessed.
+pub(super) const GUESSED_MEMBERS: [&str; 2] = ["members", "replica-count"];
+/// The ID of the assumption that a store runs on separate hosts.
+const STORE_HOSTS: &str = "store-hosts";
 
 /// What kind of deployment file a text is, if it is one.
 pub(super) fn kind(text: &str) -> Option<Words> {
@@ -68,18 +73,25 @@ pub(super) fn refusal(text: &str) -> Option<Refusal> {
     // A file may deploy several systems, such as a database and its store.
     let advice = named_systems(&lower).map(|system| {
         let (name, id) = (system.name(), system.profile().id);
-        let commands = system
+        let commands: Vec<_> = system
             .descriptor()
             .deployment
             .commands
             .iter()
-            .map(|command| Words::each(|_| format!("`{command}`")));
-        match commands.reduce(|first, second| words!("{first} and {second}", first, second)) {
+            .map(|command| Words::each(|_| format!("`{command}`")))
+            .collect();
+        match (!commands.is_empty()).then(|| phrases::all_of(commands)) {
             Some(commands) => words!("the output of {commands} (for {name})", commands, name),
             None => words!("a cluster file with `system` set to `{id}` (for {name})", id, name),
         }
     });
     let expected = advice.reduce(|first, second| words!("{first}, or {second}", first, second));
-    let found = words!("{kind}, which does not show the state of the running cluster", kind);
+    let mut found = words!("{kind}, which does not show the state of the running cluster", kind);
+    if named_systems(&lower).flat_map(|system| system.profile().facts).any(|fact| fact.id == STORE_HOSTS) {
+        found = words!(
+            "{found}. If the store is Kubernetes or Consul and runs on separate hosts, confirm the assumption about the store's hosts after you import that output",
+            found
+        );
+    }
     Some(whole(expected.unwrap_or_else(super::supported), found))
 }

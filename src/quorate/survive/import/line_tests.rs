@@ -147,6 +147,8 @@ fn deployment_files_are_named_with_the_command_to_run() {
         ("apiVersion: pxc.percona.com/v1\nkind: PerconaXtraDBCluster", "manifest", "`galera`"),
         ("apiVersion: postgresql.cnpg.io/v1\nkind: Cluster", "CloudNativePG", "does not model"),
         ("architecture: replication\nsentinel:\n  enabled: true", "Helm", "SENTINEL masters"),
+        ("apiVersion: acid.zalan.do/v1\nkind: postgresql", "manifest", "confirm the assumption"),
+        ("replicaCount: 1\nconfig: |\n  [mysqld]\n  rpl_semi_sync_source_enabled=1", "Helm", "SHOW REPLICAS"),
         ("replicaCount: 3\ntickTime: 2000", "Helm", "zkCli.sh config"),
         ("services:\n  a:\n    image: etcd", "Compose", "etcdctl member list"),
     ] {
@@ -158,6 +160,7 @@ fn deployment_files_are_named_with_the_command_to_run() {
         format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  a: |\n    {}", SENTINEL.replace('\n', "\n    "));
     assert_eq!(summary(&manifest), summary(SENTINEL));
     let compose = "services:\n  a:\n    image: kafka\n    environment:\n      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@a:9093,2@b:9093";
+    assert!(notes(compose).contains("a Compose file") && notes(compose).contains("describe --status"));
     assert_eq!((summary(compose), assumed(compose)), ("a 1, b 1".into(), String::new()));
 }
 
@@ -191,4 +194,40 @@ fn banners_and_passed_health_checks_are_ignored() {
     );
     assert_eq!(cluster(&text), cluster(ETCD[0]));
     assert_ne!(assumed(&text.replace("healthy", "unhealthy")), assumed(ETCD[0]));
+}
+
+#[test]
+fn a_wrapped_line_may_end_at_the_last_column() {
+    let (name, configs) = ("t".repeat(58), "min.insync.replicas=2,segment.bytes=1073741824");
+    let head = format!("Topic: {name} PartitionCount: 1 ReplicationFactor: 3 Configs: {configs}");
+    let row = format!(" Topic: {name} Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3");
+    assert_eq!(head.len(), 160);
+    let wrapped = [&head[..80], &head[80..], &row[..80], &row[80..]].join("\n");
+    assert_eq!(cluster(&wrapped), cluster(&format!("{head}\n{row}")));
+}
+
+#[test]
+fn voters_that_share_an_address_are_an_assumption() {
+    for (start, row, separator, end) in [
+        ("", "Na, started, eN, http://HOST:238N, http://HOST:237N, false", "\n", ""),
+        ("", "cN aN HOST:830N follower true", "\n", "\nCleanupDeadServers = true"),
+        ("{members: [", "{_id: N, host: 'HOST:2701N'}", ",", "]}"),
+        ("", "server.N=HOST:288N:388N", "\n", ""),
+        ("controller.quorum.voters=", "N@HOST:909N", ",", ""),
+    ] {
+        for (hosts, expected) in [("abc", ""), ("aac", "shared-address"), ("aaa", "one-address")] {
+            let fill = |(host, id): (char, u8)| {
+                row.replace("HOST", &format!("[fd00::{host}]")).replace('N', &id.to_string())
+            };
+            let rows: Vec<_> = hosts.chars().zip(1..).map(fill).collect();
+            assert_eq!(assumed(&format!("{start}{}{end}", rows.join(separator))), expected, "{row}");
+        }
+    }
+}
+
+#[test]
+fn a_consul_voter_that_is_far_behind_may_be_down() {
+    for (lag, is_assumed) in [("250 commits", false), ("251 commits", true)] {
+        assert_eq!(assumed(&CONSUL.replace("22 commits", lag)).contains("lagging-voter"), is_assumed);
+    }
 }

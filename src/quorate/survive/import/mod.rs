@@ -166,15 +166,18 @@ fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
     let Some(format) = format else { return Err(deployment.unwrap_or_else(|| unknown(text))) };
     let mut cluster =
         (format.read)(text, &mut report).map_err(|refusal| deployment.clone().unwrap_or(refusal))?;
-    if let Some(refusal) = deployment.clone().filter(|_| !report.assumptions.is_empty()) {
-        // A single node only means that the file lists no members.
-        if cluster.nodes.len() == 1 {
+    if let Some(refusal) = deployment.clone()
+        && let Some(kind) = deployment::kind(&head)
+    {
+        // A single node with assumptions only means that the file lists no members.
+        let is_guess = |id: &String| {
+            cluster.nodes.len() == 1
+                || deployment::GUESSED_MEMBERS.iter().any(|own| id.split(':').next() == Some(own))
+        };
+        if report.assumptions.iter().any(is_guess) {
             return Err(refusal);
         }
-        report.notes.push(words!(
-            "A deployment file does not show the state of the running cluster. Paste {input} instead.",
-            input = refusal.expected
-        ));
+        report.notes.push(words!("The input is {kind}, which does not show the state of the running cluster. Paste {input} instead.", kind, input = refusal.expected));
     }
     let system = cluster.system;
     let only_members_matter = deployment.is_some() && system.profile().design != Design::Failover;

@@ -1,6 +1,11 @@
 //! Compares addresses to find the nodes that share a machine.
 
+use super::Report;
+use crate::survive::model::facts::{ONE_ADDRESS, SHARED_ADDRESS};
 use std::net::IpAddr;
+
+/// The maximum number of addresses that are compared in pairs.
+const COMPARED_MAX: usize = 256;
 
 /// The host part of an address or URL. It is empty for a wildcard or a template.
 pub(in crate::survive) fn host(address: &str) -> String {
@@ -44,6 +49,15 @@ pub(in crate::survive) fn is_same(a: &str, b: &str) -> bool {
     };
     let (a, b) = (host(a), host(b));
     !a.is_empty() && (a == b || is_short(&a, &b) || is_short(&b, &a))
+}
+
+/// Records an assumption if voters share an address, for a system whose nodes have no `host`.
+pub(in crate::survive) fn check_voters<'a>(addresses: impl Iterator<Item = &'a str>, report: &mut Report) {
+    let all: Vec<_> = addresses.take(COMPARED_MAX).collect();
+    let repeats = (1..all.len()).filter(|at| all[..*at].iter().any(|own| is_same(own, all[*at]))).count();
+    if repeats > 0 {
+        report.assume(if repeats + 1 == all.len() { &ONE_ADDRESS } else { &SHARED_ADDRESS }, "");
+    }
 }
 
 #[cfg(test)]

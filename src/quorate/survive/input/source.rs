@@ -12,7 +12,7 @@ pub(in crate::survive) struct Line<'a> {
     pub text: &'a str,
 }
 
-impl Line<'_> {
+impl<'a> Line<'a> {
     /// The error for this line. It shows at most the name of a setting, because values may be private.
     pub fn refuse(self, expected: Words) -> Refusal {
         let is_name = |key: &str| {
@@ -39,6 +39,14 @@ impl Line<'_> {
             || is_place && !before.contains('=') && before.split_whitespace().count() <= 2
     }
 
+    /// The text before the first pipe into a filter such as `grep`, if there is such a pipe.
+    pub fn before_filter(self) -> Option<&'a str> {
+        let mut pipes = self.text.match_indices('|').map(|(at, _)| at);
+        pipes
+            .find(|at| self.text[at + 1..].split_whitespace().next().is_some_and(is_filter))
+            .map(|at| &self.text[..at])
+    }
+
     /// The refusal of a setting that no answer can leave out.
     pub fn refuse_setting(self) -> Refusal {
         self.refuse(words!("a setting that Quorate can model"))
@@ -49,6 +57,11 @@ impl Line<'_> {
         let refuse = |_| self.refuse(words!("set to a whole number"));
         digits.trim().parse().map_err(refuse)
     }
+}
+
+/// Whether a program usually prints only a part of its input.
+pub(in crate::survive) fn is_filter(program: &str) -> bool {
+    ["grep", "egrep", "fgrep", "rg", "head", "tail", "sed", "awk", "jq", "yq"].contains(&program)
 }
 
 /// The refusal of the line with this number.

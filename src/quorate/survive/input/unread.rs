@@ -19,6 +19,9 @@ const BANNERS: [&str; 12] = [
     "MongoDB shell version", "MongoDB server version",
 ];
 
+/// Commands that change a cluster of any system.
+const COMMON_CHANGES: [&str; 2] = ["systemctl stop", "systemctl kill"];
+
 /// What an unread line appears to be.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::survive) enum Kind {
@@ -49,7 +52,7 @@ pub(in crate::survive) fn report(
                 kinds.push((line, Some(Kind::Configuration)));
             } else if report.is_accounted(line) {
                 kinds.push((line, None));
-            } else if let Some(change) = change(line.text, changes).filter(|_| may_be_command) {
+            } else if let Some(change) = change(line, changes).filter(|_| may_be_command) {
                 kinds.push((line, Some(Kind::Change(change))));
             } else if !is_decoration(line) {
                 kinds.push((line, Some(classify(line))));
@@ -94,12 +97,22 @@ fn note(place: Words, kind: Kind) -> Words {
     }
 }
 
-fn change(text: &str, changes: &[&'static str]) -> Option<&'static str> {
-    let lower = text.to_lowercase();
+/// The commands on a line, without the prompt and without the filters that their output is piped into.
+fn commands(line: Line<'_>) -> String {
+    let prompt = line
+        .text
+        .split_once(['$', '#', '>', '%'])
+        .filter(|(place, _)| line.is_prompt() && (place.contains('@') || !place.contains(' ')));
+    let all = prompt.map_or(line.text, |(_, rest)| rest).split([';', '&']);
+    all.map(|text| Line { text, ..line }.before_filter().unwrap_or(text)).collect::<Vec<_>>().join(" ")
+}
+
+fn change(line: Line<'_>, changes: &[&'static str]) -> Option<&'static str> {
+    let lower = commands(line).to_lowercase();
     let words: Vec<&str> =
         lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
     let spaced = format!(" {} ", words.join(" "));
-    changes.iter().copied().find(|change| spaced.contains(&format!(" {change} ")))
+    changes.iter().copied().chain(COMMON_CHANGES).find(|change| spaced.contains(&format!(" {change} ")))
 }
 
 /// Whether a line is a comment, a prompt, a banner, a passed health check, a code fence or a table border.
@@ -133,6 +146,7 @@ pub(in crate::survive) fn is_prose(text: &str) -> bool {
         text.split_once(':').is_some_and(|(_, value)| matches!(value.split_whitespace().count(), 1 | 2));
     if text.contains(['=', '|', '│', '{', '_', '\t'])
         || text.contains("   ")
+        || ["(error)", "error:"].iter().any(|mark| first.eq_ignore_ascii_case(mark))
         || is_pair
         || words.iter().any(is_address)
     {

@@ -21,13 +21,18 @@ pub(super) fn continuations(lines: &[&str]) -> Vec<usize> {
     if width < WIDTH_MIN {
         return Vec::new();
     }
-    let (mut found, mut is_in_wrapped_table) = (Vec::new(), false);
+    let (mut found, mut is_in_wrapped_table, mut start) = (Vec::new(), false, "");
     for (index, pair) in lines.windows(2).enumerate() {
         let (line, next) = (pair[0], pair[1]);
         let is_first = found.last() != Some(&index);
+        if is_first {
+            start = line;
+        }
         // Copying a table row may drop the spaces at which it was wrapped.
         let is_full = length(line) == width || is_in_wrapped_table && is_first && line.starts_with('|');
-        let is_sibling = is_first && line.trim_start().get(..6) == next.trim_start().get(..6)
+        // A wrapped line can also end at the last column, so the next line is compared with its start.
+        let is_sibling = (is_first || !start.starts_with(['|', '+', '-']))
+            && start.trim_start().get(..6) == next.trim_start().get(..6)
             || [line, next].iter().all(|row| row.starts_with(['|', '+']) && length(row) == width);
         let is_new = next.is_empty() || is_prompt(next) || next.starts_with(['#', '`']);
         let continues = is_full && !is_sibling && !is_new && (!line.starts_with('#') || is_prose(next));

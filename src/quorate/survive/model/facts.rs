@@ -118,10 +118,37 @@ pub(in crate::survive) const LAST_LIST: Fact = Fact::new(
     |_| words!("which member list is current"),
     |_| words!("The input has several different member lists. The last one is assumed to be current."),
 );
+/// Some voters, but not all, have the same address.
+pub(in crate::survive) const SHARED_ADDRESS: Fact = Fact {
+    id: "shared-address",
+    name: |_| words!("whether voters share a machine"),
+    assumption: |_| {
+        words!(
+            "Some voters have the same address, but are assumed to fail independently. If they share a machine, put them in one site and check the loss of that site, then confirm this assumption."
+        )
+    },
+    ..UNUSED
+};
+/// All voters have the same address, as in a test cluster or a redacted list.
+pub(in crate::survive) const ONE_ADDRESS: Fact = Fact::new("one-address", SHARED_ADDRESS.name, |_| {
+    words!(
+        "All voters have the same address, but are assumed to fail independently. If they share a machine, losing it stops the cluster."
+    )
+});
 
 /// The facts that apply to every system.
-const COMMON: &[Fact] =
-    &[UNUSED, UNUSED_FOR_FAILOVER, UNUSED_FOR_DATA, UNREAD, OTHER_SYSTEM, CHANGE, ONE_CLUSTER, LAST_LIST];
+const COMMON: &[Fact] = &[
+    UNUSED,
+    UNUSED_FOR_FAILOVER,
+    UNUSED_FOR_DATA,
+    UNREAD,
+    OTHER_SYSTEM,
+    CHANGE,
+    ONE_CLUSTER,
+    LAST_LIST,
+    SHARED_ADDRESS,
+    ONE_ADDRESS,
+];
 
 fn not_modelled(name: &str) -> Words {
     words!("Quorate does not model `{name}`, and assumes that it has no effect.", name)

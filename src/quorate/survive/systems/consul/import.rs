@@ -6,7 +6,7 @@ use super::facts;
 use crate::scenario::{Refusal, words};
 use crate::survive::input::lists::{List, Lists, below_empty_line, doubt, gap, repeated};
 use crate::survive::input::source::{Line, lines, refuse_line};
-use crate::survive::input::{Report, names};
+use crate::survive::input::{Report, hosts, names};
 use crate::survive::model::facts::{LAST_LIST, UNUSED};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
@@ -21,6 +21,9 @@ const TAGS: [&str; 2] = ["RedundancyZoneTag", "UpgradeVersionTag"];
 /// The autopilot settings that only affect when a server counts as healthy or is promoted.
 const HARMLESS: [&str; 4] =
     ["LastContactThreshold", "MaxTrailingLogs", "ServerStabilizationTime", "DisableUpgradeMigration"];
+
+/// The default of `MaxTrailingLogs`. Autopilot considers a server unhealthy if it trails by more commits.
+const LAG_MAX: u64 = 250;
 
 /// A server, as it is listed.
 struct Peer<'a> {
@@ -120,10 +123,15 @@ fn servers(peers: List<'_, Peer<'_>>, report: &mut Report) -> Result<Vec<Member>
         return Err(line
             .refuse(words!("a follower, because the list already has a leader (paste one list at a time)")));
     }
+    hosts::check_voters(peers.iter().filter(|(_, peer)| peer.is_voter).map(|(_, peer)| peer.address), report);
     let (mut nodes, mut ids) = (Vec::new(), BTreeSet::new());
     for (line, peer) in peers {
         if !ids.insert(peer.id) {
             return Err(repeated(line));
+        }
+        let lag = line.text.split_whitespace().nth(7).and_then(|word| word.parse::<u64>().ok());
+        if peer.is_voter && lag.is_some_and(|lag| lag > LAG_MAX) {
+            report.assume(&facts::LAGGING, "");
         }
         let name = if peer.node == "(unknown)" { "" } else { peer.node };
         nodes.push(Member { learner: !peer.is_voter, ..Member::new(name) });

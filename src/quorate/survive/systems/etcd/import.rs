@@ -6,7 +6,8 @@ use super::facts;
 use crate::scenario::{Found, Refusal, words};
 use crate::survive::input::lists::{List, Lists, below_empty_line, doubt, gap, repeated, replaces};
 use crate::survive::input::source::{Line, line_at, lines};
-use crate::survive::input::{Report, json, names};
+use crate::survive::input::{Report, hosts, json, names};
+use crate::survive::model::facts::{ONE_ADDRESS, SHARED_ADDRESS};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -164,6 +165,8 @@ pub(in crate::survive::systems) fn members_with_urls(
         } else {
             return Ok(Vec::new());
         };
+    // The caller places the members on their hosts.
+    report.assumptions.retain(|id| id != SHARED_ADDRESS.id && id != ONE_ADDRESS.id);
     let found = Found::Value(words!("an invalid etcd member list"));
     let nodes = cluster.map_err(|refusal| Refusal { found, ..refusal })?.nodes;
     let urls = |row: &String| {
@@ -180,6 +183,7 @@ fn cluster(rows: Vec<Row<'_>>, report: &mut Report) -> Cluster {
         node.learner = row.learner == Some(true);
         node
     };
+    hosts::check_voters(rows.iter().filter(|row| row.learner != Some(true)).map(|row| row.peer_url), report);
     let mut nodes: Vec<Member> = rows.iter().map(member).collect();
     names::assign(&mut nodes, |index| format!("etcd-{}", index + 1));
     for node in nodes.iter().filter(|node| !node.started && !node.learner) {

@@ -83,7 +83,7 @@ fn controllers_share_machines_by_id_or_address() {
     let zoo = |id, host| format!("server.{id}={host}:2888:3888\n");
     let roles = |id, _| format!("process.roles=broker,controller\nnode.id={id}\n");
     for (rest, expected) in [
-        (String::new(), [Yes, Depends]),
+        (String::new(), [Depends, Depends]),
         ("zookeeper.connect=a:2181,b:2181,c:2181".into(), [Yes, Depends]),
         (each(&listener, "abc") + "zookeeper.connect=a:2181,b:2181,c:2181/kafka", [Yes, No]),
         (each(&listener, "xyz") + "zookeeper.connect=a:2181,b:2181,c:2181", [Yes, Yes]),

@@ -7,7 +7,7 @@ use crate::scenario::{Found, Refusal, words};
 use crate::survive::input::lists::Lists;
 use crate::survive::input::settings::refuse;
 use crate::survive::input::source::{Line, lines};
-use crate::survive::input::{Report, json, names};
+use crate::survive::input::{Report, hosts, json, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -56,6 +56,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
             ..refuse(line, words!("followed by the output of `kafka-metadata-quorum describe --status`"))
         });
     }
+    hosts::check_voters(nodes.iter().map(|node| node.name.as_str()), report);
     let are_small = ids.iter().all(|&id| id <= PUBLIC_ID_MAX);
     names::assign(&mut nodes, |index| {
         format!("controller-{}", if are_small { ids[index] } else { index as u64 + 1 })

@@ -7,7 +7,7 @@ use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::json;
 use crate::survive::input::lists::replaces;
 use crate::survive::input::source::{Line, in_place, line_at, lines, refuse_line, whole};
-use crate::survive::input::{Report, names};
+use crate::survive::input::{Report, hosts, names};
 use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Value, json};
@@ -70,6 +70,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     }
     change(&mut set, session, last.end, report)?;
     let (mut nodes, members): (Vec<Member>, Vec<Value>) = set.into_iter().unzip();
+    hosts::check_voters(nodes.iter().filter(|node| !node.learner).map(|node| node.name.as_str()), report);
     names::assign(&mut nodes, |index| format!("mongo-{}", index + 1));
     let settings = &config["settings"];
     let default_w = &settings["getLastErrorDefaults"]["w"];

@@ -45,7 +45,7 @@ pub(super) const SETTING: Fact = Fact {
     alternatives: with_other_values,
     ..Fact::new("setting", phrases::name, |name| {
         words!(
-            "`{name}` is assumed to have its default value. Add the complete output of `patronictl show-config`, including `ttl` or `loop_wait`.",
+            "`{name}` is assumed to have its default value. Add the unfiltered output of `patronictl show-config`, including the prompt and the command.",
             name
         )
     })
@@ -126,7 +126,7 @@ pub(super) const STORE_HOSTS: Fact = Fact {
         |_| words!("the store's hosts"),
         |_| {
             words!(
-                "The store is assumed to share no host with a database. Add the output of `etcdctl member list`, with the same kind of addresses as in `patronictl list`, or set the `host` of each store member."
+                "The store is assumed to share no host with a database. Add the output of `etcdctl member list`, with the same kind of addresses as in `patronictl list`, or set the `host` of each store member. If the store is Kubernetes or Consul and runs on separate hosts, confirm this assumption."
             )
         },
     )

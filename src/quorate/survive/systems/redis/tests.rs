@@ -131,6 +131,8 @@ fn settings_that_block_access_make_a_failover_uncertain() {
         ("", "user app on ~* +@all -@dangerous", Yes),
         ("", "$ redis-cli -p 26379 shutdown", Depends),
         ("", "# shutdown-timeout 10", Yes),
+        ("", "OK 2 usable Sentinels. Quorum and failover authorization can be reached", Depends),
+        ("", "(error) NOQUORUM 1 usable Sentinels. Not enough available Sentinels.", Depends),
         ("", "OK 3 usable Sentinels. Quorum and failover authorization can be reached", Yes),
     ] {
         let text = format!("{sentinel}\n{PAIR}port 6379\n{server}");

@@ -6,7 +6,7 @@ use super::facts;
 use crate::scenario::{Refusal, words};
 use crate::survive::input::lists::Lists;
 use crate::survive::input::source::{Line, lines, quoted};
-use crate::survive::input::{Report, names};
+use crate::survive::input::{Report, hosts, names};
 use crate::survive::model::facts::{LAST_LIST, UNUSED};
 use crate::survive::model::{Cluster, Member, System};
 use std::collections::{BTreeMap, BTreeSet};
@@ -116,6 +116,10 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         )));
     }
     let (ids, mut nodes): (Vec<u64>, Vec<Member>) = nodes.into_iter().unzip();
+    hosts::check_voters(
+        nodes.iter().filter(|node| !node.learner).map(|node| node.name.trim_start_matches('[')),
+        report,
+    );
     // Some installers make a server's id from its address.
     let are_small = ids.iter().all(|&id| id <= 255);
     names::assign(&mut nodes, |index| {

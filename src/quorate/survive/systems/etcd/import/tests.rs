@@ -44,8 +44,12 @@ fn list(ids: &[u8]) -> String {
 
 /// Asserts that a text is one cluster of `count` voters, whose only notes are doubts about these lines.
 fn assert_doubted(text: &str, count: usize, lines: &[usize]) {
-    let mut imported = import(text).expect("a cluster");
     assert_eq!(assumed(text), if lines.is_empty() { "" } else { "one-cluster" }, "{text}");
+    assert_doubt_notes(text, count, lines);
+}
+
+fn assert_doubt_notes(text: &str, count: usize, lines: &[usize]) {
+    let mut imported = import(text).expect("a cluster");
     imported.notes.retain(|note| !note.en.ends_with("this text was not used."));
     assert_eq!((imported.cluster.nodes.len(), imported.notes.len()), (count, lines.len()), "{text}");
     for (note, line) in imported.notes.iter().zip(lines) {
@@ -99,7 +103,8 @@ fn a_sorted_or_redacted_list_is_read_with_a_note() {
     assert_doubted(&format!("{}\n{}", list(&[8]), list(&[1, 3])), 3, &[3]);
     assert_doubted(&format!("{}\n{}", list(&[2]), list(&[3, 1])), 3, &[3, 4]);
     let redacted = list(&[1, 2, 3]).replace("h1", "xxx").replace("h2", "xxx").replace("h3", "xxx");
-    assert_doubted(&redacted, 3, &[2]);
+    assert_eq!(assumed(&redacted), "one-cluster, one-address");
+    assert_doubt_notes(&redacted, 3, &[2]);
 }
 
 #[test]

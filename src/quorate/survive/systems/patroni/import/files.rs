@@ -4,7 +4,7 @@ use super::yaml::{self, Block};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
 use crate::survive::input::settings::refuse;
-use crate::survive::input::source::{Line, lines};
+use crate::survive::input::source::{Line, is_filter, lines};
 
 /// The top-level keys of `patroni.yml`, apart from `postgresql`.
 const LOCAL: &str = "scope name namespace log restapi ctl bootstrap watchdog tags citus etcd etcd3 consul zookeeper \
@@ -75,6 +75,7 @@ pub(super) struct Files<'a> {
     pub dynamic: Option<File<'a>>,
     /// Each `patroni.yml`.
     pub local: Vec<File<'a>>,
+    is_complete: bool,
 }
 
 fn is_local(block: &Block<'_>) -> bool {
@@ -108,13 +109,20 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Files<'a>, 
     blocks.retain(|block| [LOCAL, TIMEOUTS, DYNAMIC].iter().any(|list| is_in(list, block.key)));
     blocks.iter().flat_map(|block| &block.lines).for_each(|line| report.account(*line));
     let prompts: Vec<_> = lines(text)
-        .filter(|line| line.is_prompt() && yaml::pair(line.text).is_none() && !line.text.starts_with('-'))
+        .filter(|line| {
+            line.is_prompt() && yaml::pair(line.text).is_none() && !line.text.starts_with('-')
+                || line.text.starts_with("# patronictl") && line.text.contains("show-config")
+        })
         .collect();
     let origin =
         |line: Line<'_>| (report.file_of(line), prompts.partition_point(|own| own.number < line.number));
     let pasted: Vec<_> = blocks.chunk_by(|a, b| origin(a.lines[0]) == origin(b.lines[0])).collect();
     for blocks in pasted {
+        let (start, known) = (blocks[0].lines[0], files.dynamic_keys().len());
+        let prompt = prompts[..prompts.partition_point(|own| own.number < start.number)].last();
+        let command = prompt.filter(|own| !report.separates(**own, start)).map_or("", |own| own.text);
         files.add(blocks, report);
+        files.is_complete |= is_whole_output(command, &files.dynamic_keys()[known..]);
     }
     let mut scopes = files.local.iter().filter_map(|file| file.get("scope"));
     if let Some(other) = scopes.next().and_then(|first| scopes.find(|own| own.text() != first.text())) {
@@ -123,10 +131,21 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Files<'a>, 
     Ok(files)
 }
 
+/// Whether the keys that a command printed are the whole dynamic configuration. The command is empty if it is unknown.
+fn is_whole_output(command: &str, keys: &[&str]) -> bool {
+    let timeouts = TIMEOUTS.split(' ').filter(|key| keys.contains(key)).count();
+    !keys.is_empty() && command.contains("show-config") && !command.contains('|')
+        || timeouts > 1 && !command.split([' ', '\t', '|']).any(is_filter)
+}
+
 impl<'a> Files<'a> {
     /// Whether the whole dynamic configuration was pasted, so that an absent setting has its default.
     pub fn is_complete(&self) -> bool {
-        self.dynamic.iter().flat_map(|file| &file.keys).any(|key| is_in(TIMEOUTS, key))
+        self.is_complete
+    }
+
+    fn dynamic_keys(&self) -> &[&'a str] {
+        self.dynamic.as_ref().map_or(&[], |file| &file.keys)
     }
 
     /// Adds the blocks of one pasted text. A repeated key starts another file.

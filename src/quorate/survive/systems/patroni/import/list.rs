@@ -145,7 +145,8 @@ impl<'a> List<'a> {
                 || line.text.starts_with(['[', '{']);
             if is_other_table
                 || is_other_text
-                || !is_row && (line.is_prompt() || line.text.contains([':', ',']))
+                || line.is_prompt() && !line.text.starts_with(BARS)
+                || !is_row && line.text.contains([':', ','])
             {
                 break;
             } else if !is_row || line.text.starts_with('#') || !line.text.contains(char::is_alphanumeric) {

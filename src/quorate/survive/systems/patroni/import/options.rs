@@ -107,7 +107,12 @@ pub(super) fn read(
             Some(shown) if shown == false || shown == "off" || shown == 1 => {
                 found = found.filter(|_| is_current)
             }
-            Some(shown) if !is_current || found.is_none() || shown == true => found = Some(shown),
+            Some(shown) if !is_current || found.is_none() || shown == true => {
+                if name == "synchronous_mode" && is_current && found.is_none() {
+                    report.assume(&facts::SYNC_STANDBYS, "");
+                }
+                found = Some(shown);
+            }
             None if !is_current => unknown.push(name),
             Some(_) | None => {}
         }

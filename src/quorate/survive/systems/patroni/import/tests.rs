@@ -23,7 +23,7 @@ fn etcd(stem: &str) -> String {
 
 /// A complete paste, with etcd on separate hosts.
 fn paste(b: &str, c: &str, settings: &str) -> String {
-    format!("{}ttl: 30\n{settings}\n{}", list(b, c), etcd("10.0.1."))
+    format!("{}ttl: 30\nloop_wait: 10\n{settings}\n{}", list(b, c), etcd("10.0.1."))
 }
 
 fn names(value: &str) -> String {
@@ -114,6 +114,7 @@ fn only_a_standby_with_every_commit_is_promoted() {
     check(&text, &[("a,c", "fails over"), ("b a", "fails over")]);
     assert_eq!(after(&cluster(&text), "a,b"), ("stops".into(), Answer::Depends));
     check(&paste(PLAIN, PLAIN, "synchronous_mode: true"), &[("a", "depends on the synchronous standbys")]);
+    check(&paste(SYNC, PLAIN, ""), &[("a", "depends on the synchronous standbys")]);
     check(&paste(QUORUM, QUORUM, "synchronous_mode: quorum"), &[("a", "fails over"), ("a,b", "stops")]);
     check(
         &paste(QUORUM, QUORUM, "synchronous_mode: quorum\nsynchronous_node_count: 2"),
@@ -147,7 +148,7 @@ fn commits_wait_for_manually_named_standbys() {
 
 #[test]
 fn the_store_shares_the_hosts_whose_addresses_match() {
-    let text = list(PLAIN, PLAIN) + "ttl: 30\n";
+    let text = list(PLAIN, PLAIN) + "ttl: 30\nloop_wait: 10\n";
     let json = r#"{"members":[{"name":"e","peerURLs":["http://10.9.0.2:2380"],"clientURLs":["http://10.0.0.2:2379"]}]}"#;
     for (store, verdict) in [
         (etcd("10.0.0."), "stops"),
@@ -160,11 +161,12 @@ fn the_store_shares_the_hosts_whose_addresses_match() {
             "depends on the store's members",
         ),
     ] {
-        check(&format!("{store}\n{text}"), &[("a", "fails over"), ("b,c", verdict)]);
+        let first = if store.is_empty() { verdict } else { "fails over" };
+        check(&format!("{store}\n{text}"), &[("a", first), ("b,c", verdict)]);
     }
     check(
         &format!("{text}name: a\netcd: {{host: '10.0.0.1:2379'}}"),
-        &[("a", "depends on the store's size")],
+        &[("a", "depends on the store's hosts")],
     );
     check(
         &paste(PLAIN, NOFAILOVER, "").replace("10.0.0.2", "db.corp.io"),
@@ -179,7 +181,7 @@ fn patroni_yml_has_only_the_initial_settings() {
     let table = list(PLAIN, NOFAILOVER);
     check(file, &[("b", "depends on the member list")]);
     check(&format!("{table}{file}"), &[("store", "depends on failsafe_mode"), ("a", "stops")]);
-    check(&format!("{table}{file}ttl: 30"), &[("store", "stops")]);
+    check(&format!("{table}{file}ttl: 30\nloop_wait: 10"), &[("store", "stops")]);
     assert!(notes(&format!("{table}{file}synchronous_mode: true")).contains("Patroni ignores it"));
     assert!(notes(&file.replace("  ", "")).contains("Line 4: this key belongs below"));
     assert_eq!(refusal(&format!("{file}scope: y")).path, "line 7");
@@ -226,9 +228,9 @@ fn a_standby_that_may_not_stream_matters_only_when_it_is_needed() {
 fn a_fragment_settles_only_its_own_settings() {
     let text = list(SYNC, PLAIN) + &etcd("10.0.1.");
     check(&format!("{text}synchronous_mode: true"), &[("b,c", "depends on synchronous_mode_strict")]);
-    let text = format!("{text}ttl: 30\nscope: x\nname: b\n");
+    let text = format!("{text}ttl: 30\nloop_wait: 10\nscope: x\nname: b\n");
     check(&format!("{text}$ patronictl show-config | grep sync\n{STRICT}"), &[("b,c", "no writes")]);
-    check(&format!("{text}{STRICT}"), &[("b,c", "depends on unrecognised lines")]);
+    check(&format!("{text}{STRICT}"), &[("b,c", "depends on the synchronous standbys and unrecognised lines")]);
 }
 
 #[test]
@@ -236,6 +238,12 @@ fn unused_lines_that_could_decide_a_result_are_assumptions() {
     for (rest, verdict) in [
         ("$ patronictl -c p.yml pause", "depends on the effect of “pause”"),
         ("# patronictl edit-config", "depends on the effect of “edit config”"),
+        ("$ curl -XPATCH -d @new.json a:8008/config", "depends on the effect of"),
+        ("$ yes | patronictl reinit x b", "depends on the effect of “reinit”"),
+        ("$ sudo systemctl stop etcd", "depends on the effect of “systemctl stop”"),
+        ("Error: context deadline exceeded", "depends on unrecognised lines"),
+        ("me@pg-failover-1:~$", "fails over"),
+        ("$ patronictl show-config | grep failover", "fails over"),
         ("# failover settings", "fails over"),
         ("tags:\n  nofailover: true", "depends on unrecognised lines"),
         ("tags:\n  nofailover: false", "fails over"),
@@ -257,6 +265,21 @@ fn a_json_member_list_completes_an_older_format() {
     let json = r#"{"members":[{"name":"e","peerURLs":["http://10.0.1.1:2380"]}]}"#;
     for (host, verdict) in [("10.0.1.1", "fails over"), ("10.0.1.2", "depends")] {
         let old = format!("1a: name=e peerURLs=http://{host}:2380 clientURLs=http://{host}:2379");
-        check(&format!("{}ttl: 30\n{old}\n{json}", list(PLAIN, PLAIN)), &[("a", verdict)]);
+        check(&format!("{}ttl: 30\nloop_wait: 10\n{old}\n{json}", list(PLAIN, PLAIN)), &[("a", verdict)]);
+    }
+}
+
+#[test]
+fn a_filtered_configuration_is_incomplete() {
+    let doubt = "depends on synchronous_mode_strict";
+    for (start, verdict) in [
+        ("$ patronictl show-config", "keeps writing"),
+        ("ttl: 30\nloop_wait: 10", "keeps writing"),
+        ("ttl: 30", doubt),
+        ("# patronictl show-config | head -3\nttl: 30\nloop_wait: 10", doubt),
+        ("$ patronictl show-config | grep -v x | cat\nttl: 30\nloop_wait: 10", doubt),
+    ] {
+        let text = format!("{}{start}\nsynchronous_mode: true\n{}", list(SYNC, PLAIN), etcd("10.0.1."));
+        check(&text, &[("b,c", verdict)]);
     }
 }
