@@ -591,3 +591,12 @@ fn survive_reads_several_files_and_fails_while_a_fact_is_unknown() {
     let cluster = br#"{"system": "galera", "nodes": [{"name": "a"}, {"name": "b"}], "assumptions": ["unused-for-data:x"]}"#;
     assert_eq!(code(&fed(&["survive", "-", "--stop", "b"], cluster)), 1);
 }
+
+#[test]
+fn a_sweep_warns_about_seconds_without_a_unit() {
+    let scenario = br#"{"version": 1, "protocol": "postgresql-patroni", "duration": 100}"#;
+    for (vary, warns) in [("settings.ttl=30,60", true), ("settings.ttl=30s,60s", false)] {
+        let swept = fed(&["sweep", "-", "--vary", vary], scenario);
+        assert_eq!((code(&swept), err(&swept).contains("in seconds")), (0, warns), "{}", err(&swept));
+    }
+}

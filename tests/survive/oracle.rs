@@ -112,7 +112,7 @@ fn corosync(given: &Value) -> Value {
         "expected_votes": each("of"),
         "each_quorum": each("need"),
         "next_loss_quorate": writes(&after),
-        "tie_breaker": cluster.notes_have("auto_tie_breaker off").then_some("switched off at start"),
+        "tie_breaker": cluster.notes_have("disables auto_tie_breaker at startup").then_some("switched off at start"),
     })
 }
 
@@ -142,7 +142,7 @@ fn mongodb(given: &Value) -> Value {
     json!({
         "election_majority": survey["need"],
         "write_majority": (1..=data).find(|need| rule.contains(&format!("write needs {need} of"))),
-        "default_w": if cluster.notes_have("set is w: 1") { json!(1) } else { json!("majority") },
+        "default_w": if cluster.notes_have("concern is w: 1") { json!(1) } else { json!("majority") },
     })
 }
 

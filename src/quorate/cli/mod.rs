@@ -183,7 +183,7 @@ enum Command {
     /// Report which node, site and link failures a real cluster can survive.
     ///
     /// Prints a table of failures, the cluster's weaknesses, and one recommended change. With --lose or
-    /// --stop, the exit code is 0 if the cluster still accepts writes, and 1 otherwise.
+    /// --stop, the exit code is 0 if the cluster is certain to accept writes, and 1 otherwise.
     Survive(survive::Options),
     /// Explore every reachable state of a specification or a protocol.
     ///

@@ -167,6 +167,9 @@ impl Arguments {
             let prepared = self.overrides(scenario, lang)?.apply(scenario);
             let sweep;
             (sweep, published) = prepared.map_err(|refusal| Failure::refused(name, &refusal, lang))?;
+            if let Some(objection) = sweep.scenario(0).ok().and_then(|(_, first)| first.objection()) {
+                complain(&format_args!("{name}: {}", objection.sentence(lang)));
+            }
             self.carry_out(&sweep, interrupt, lang, |measured| {
                 let line = Line::new(measured, &sweep);
                 is_broken |= line.sample.broken == Some(true);

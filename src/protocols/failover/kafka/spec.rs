@@ -23,6 +23,11 @@ pub(super) const SPEC: Spec = Spec {
             title: "KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation",
             year: 2017,
         },
+        Source {
+            by: "Apache Kafka",
+            title: "KIP-903: Replicas with stale broker epoch should not be allowed to join the ISR",
+            year: 2023,
+        },
         Source { by: "Apache Kafka", title: "KIP-966: Eligible Leader Replicas", year: 2023 },
     ],
     epoch: Epoch { name: text!("epoch", "leader epoch"), kind: ArgKind::Ballot },

@@ -166,6 +166,7 @@ impl Cluster {
         // Only one and two failures are tried exhaustively under other assumptions.
         let is_open = doubts != 0 || weak.tolerance() > Some(2) && analysis.has_unknowns();
         let qualified = |text: Words| if is_open { conditional(text) } else { text };
+        let availability = unavailable.map(availability::sentence).map(qualified);
         weakness = qualified(weakness);
         if doubts != 0 {
             weakness = words!(
@@ -187,7 +188,7 @@ impl Cluster {
             rows,
             assumptions,
             notes,
-            availability: unavailable.map(availability::sentence).map(qualified),
+            availability,
             weakness,
             advice,
             unavailable,

@@ -150,5 +150,5 @@ fn the_headline_names_a_quorum_beyond_the_sentinels_and_a_standby_that_is_not_wa
         never.contains("Redis never fails over: its quorum is 5") && !never.contains("5 of 3"),
         "{never}"
     );
-    assert!(said("two-standbys", json!({"synchronous_mode": "on"})).contains("it then has a single copy"));
+    assert!(said("two-standbys", json!({"synchronous_mode": "on"})).contains("commits have a single copy"));
 }

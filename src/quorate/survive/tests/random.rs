@@ -170,7 +170,7 @@ fn the_table_has_every_case_once_and_in_a_row_with_its_answer() {
                     vec![Step::lose(losses.concat())],
                 );
                 let is_true = (&own.why, &own.data_why) == (&row.why, &row.data_why);
-                assert!(is_true || row.why.en.starts_with("Take the loss of "), "{own:?} {row:?}");
+                assert!(is_true || row.why.en.starts_with("Example: losing "), "{own:?} {row:?}");
                 assert!(!cluster.system.fails_over() || own.data == row.data, "{own:?} {row:?}");
                 cases.push([case[0].min(case[1]), case[0].max(case[1])].map(usize::from));
             }

@@ -117,7 +117,7 @@ fn those_who_are_named_for_a_fork_can_cause_one() {
 fn all_recovery_advice_ends_with_the_same_source_in_both_languages() {
     for system in System::ALL {
         let advice = (system.profile().recovery)();
-        let (_, page) = advice.en.rsplit_once("See https://").expect(system.name());
+        let (_, page) = advice.en.rsplit_once("See https://").unwrap_or_else(|| panic!("{system:?}"));
         assert!(page.contains('/') && !page.contains(' '), "{}", advice.en);
         assert!(advice.get(crate::model::Lang::Zh).contains(page.trim_end_matches('.')), "{page}");
     }

@@ -5,12 +5,13 @@
 
 crate::model::translations!(crate::survive::systems::failover);
 
+mod history;
 mod net;
 mod rule;
 pub(super) mod run;
 
+pub(super) use history::Failover;
 pub(super) use net::Net;
-pub(super) use rule::Failover;
 
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Words, words};

@@ -1,16 +1,31 @@
 //! What pasted MySQL settings and output may leave unknown.
 
-use super::{COUNT, ENABLED, PREFIX, TIMEOUT};
+use super::PREFIX;
+use super::rule::MySql;
+use super::{COUNT, ENABLED, TIMEOUT};
+use crate::model::NodeId;
 use crate::scenario::{Words, words};
+use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
-use crate::survive::model::{Cluster, Member, phrases};
+use crate::survive::model::rule::Rule;
+use crate::survive::model::{Cluster, Member, Step, phrases};
+use crate::survive::systems::failover::Failover;
 use serde_json::Value;
 
 /// The number of replicas up to which every choice of semi-synchronous replicas is tried.
 pub(super) const COMBINED_MAX: usize = 6;
 
-pub(super) const ALL: &[Fact] =
-    &[REPLICA_COUNT, SEMI_SYNC_REPLICAS, ASYNC_REPLICAS, FALLEN_BACK, VARIABLE, CONFLICT, FLUSH, HOSTS];
+pub(super) const ALL: &[Fact] = &[
+    REPLICA_COUNT,
+    SEMI_SYNC_REPLICAS,
+    ASYNC_REPLICAS,
+    FALLEN_BACK,
+    VARIABLE,
+    CONFLICT,
+    FLUSH,
+    HOSTS,
+    NEW_SOURCE,
+];
 
 /// The subject is the number of replicas that are known to exist.
 pub(super) const REPLICA_COUNT: Fact = Fact {
@@ -149,4 +164,28 @@ fn with_semi_sync(cluster: &Cluster, count: usize) -> Vec<Cluster> {
         other
     })
     .collect()
+}
+
+pub(super) const NEW_SOURCE: Fact = Fact {
+    is_open: |cluster, _| MySql::new(cluster).is_ok_and(|own| own.count > 0 && own.timeout_ms.is_none()),
+    scope: Scope::When(may_block_after_promotion),
+    ..Fact::new(
+        "new-source",
+        |_| words!("the new source's settings"),
+        |_| {
+            words!(
+                "A promoted replica is assumed not to use the source's settings. If it does, its commits block unless it has enough semi-synchronous replicas."
+            )
+        },
+    )
+};
+
+fn may_block_after_promotion(cluster: &Cluster, steps: &[Step]) -> bool {
+    let (Ok(rule), Ok(mysql)) = (Failover::new(cluster, MySql::new), MySql::new(cluster)) else {
+        return true;
+    };
+    let (net, new) = (rule.net(&Damage::of(steps)), NodeId::at(rule.primaries(steps)[steps.len()]));
+    // The promoted server may itself be one of the semi-synchronous replicas.
+    let semi_sync = net.reach(new).iter().filter(|id| !cluster.nodes[id.index()].nosync).count();
+    rule.has_failed_over(steps) && semi_sync <= mysql.count as usize
 }

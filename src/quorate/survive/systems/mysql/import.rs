@@ -283,6 +283,7 @@ impl Seen {
             }
         }
         report.assume(&facts::HOSTS, "");
+        report.assume(&facts::NEW_SOURCE, "");
         let node = |index: usize| Member {
             nosync: clients.is_some_and(|clients| index > clients),
             ..Member::new(format!("db-{}", index + 1))

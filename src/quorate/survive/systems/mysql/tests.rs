@@ -36,7 +36,8 @@ fn only_semi_synchronous_replicas_protect_commits() {
     for (clients, more, lost, expected) in [
         (2, "", "db-2", "yes no"),
         (2, "", "db-1..", "yes no"),
-        (1, "", "db-1", "yes no"),
+        (1, "", "db-1", "depends no"),
+        (2, "", "db-1,db-2", "depends yes"),
         (1, "", "db-3", "depends no"),
         (0, "SET GLOBAL rpl_semi_sync_master_timeout = 1000;", "db-1", "yes yes"),
         (2, "Rpl_semi_sync_master_status OFF", "db-1", "yes depends"),

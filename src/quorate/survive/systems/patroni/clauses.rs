@@ -3,14 +3,13 @@
 use crate::scenario::{Words, words};
 use crate::survive::model::finding::Tally;
 
-pub(super) fn promoted(_: Words, Tally { have, all, need }: Tally) -> Words {
+pub(super) fn promoted(_: Words, Tally { have, need, .. }: Tally) -> Words {
     if need == 0 {
         return words!("A standby acquires the lease and is promoted");
     }
     words!(
-        "A standby is promoted. Its commits need acknowledgements from {need} of the {all} other servers, and {have} can provide one",
+        "A standby is promoted, and its commits wait for synchronous standbys ({need} needed, {have} reachable)",
         have,
-        all,
         need
     )
 }

@@ -230,7 +230,10 @@ fn a_fragment_settles_only_its_own_settings() {
     check(&format!("{text}synchronous_mode: true"), &[("b,c", "depends on synchronous_mode_strict")]);
     let text = format!("{text}ttl: 30\nloop_wait: 10\nscope: x\nname: b\n");
     check(&format!("{text}$ patronictl show-config | grep sync\n{STRICT}"), &[("b,c", "no writes")]);
-    check(&format!("{text}{STRICT}"), &[("b,c", "depends on the synchronous standbys and unrecognised lines")]);
+    check(
+        &format!("{text}{STRICT}"),
+        &[("b,c", "depends on the synchronous standbys and unrecognised lines")],
+    );
 }
 
 #[test]

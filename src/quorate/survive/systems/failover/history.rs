@@ -1,0 +1,234 @@
+//! Follows a cluster through a sequence of failures.
+//!
+//! Timing decides which replica is promoted and which arbiter leads the others. The rule follows every possibility, and
+//! its answer is definite only if they agree.
+
+use super::{Controller, Net, State, primary_stays};
+use crate::model::{NodeId, NodeSet};
+use crate::scenario::{Refusal, words};
+use crate::survive::model::check::{refusal, wrong_nodes};
+use crate::survive::model::damage::{Damage, NOWHERE};
+use crate::survive::model::finding::{Tally, Verdict};
+use crate::survive::model::{Answer, Attribute, Cluster, Member, Step, System};
+use std::cell::{Ref, RefCell};
+
+/// One possible course of the last step.
+#[derive(Clone, Copy)]
+pub(super) struct Transition {
+    pub(super) before: State,
+    pub(super) after: State,
+}
+
+/// The rule of a primary and its replicas.
+pub(in crate::survive) struct Failover {
+    pub(super) controller: Box<dyn Controller>,
+    pub(super) system: System,
+    pub(super) nodes: Vec<Member>,
+    /// For each node, the nodes that fail with it.
+    lost_with: Vec<NodeSet>,
+    /// The servers that replicate the data.
+    pub(super) servers: NodeSet,
+    /// The first primary.
+    pub primary: NodeId,
+    /// The steps of the latest question, and their history. The next question usually starts with the same steps.
+    latest: RefCell<(Vec<Step>, Vec<Vec<Transition>>)>,
+}
+
+impl Failover {
+    pub(in crate::survive::systems) fn new<C: Controller + 'static>(
+        cluster: &Cluster,
+        controller: fn(&Cluster) -> Result<C, Refusal>,
+    ) -> Result<Self, Refusal> {
+        let (system, ids) = (cluster.system, || NodeId::all(cluster.nodes.len()));
+        let arbiters = cluster.nodes.iter().filter(|node| node.arbiter).count();
+        if arbiters == 0 && system.has(Attribute::Arbiter) {
+            let expected = match system.has_controller() {
+                true => words!("a list with at least 1 arbiter, which represents the store or a controller"),
+                false => words!("a list with at least 1 arbiter, which is a sentinel"),
+            };
+            return Err(wrong_nodes(expected, 0));
+        }
+        let is_single = system.has_controller() && arbiters == 1;
+        if let Some(index) = cluster.nodes.iter().position(|node| is_single && node.arbiter && !node.started)
+        {
+            let expected = words!("omitted for the only store member or controller");
+            return Err(refusal(&format!("nodes[{index}].started"), false, expected));
+        }
+        let servers: NodeSet = ids().filter(|id| !cluster.nodes[id.index()].arbiter).collect();
+        let primary = servers.iter().find(|id| cluster.nodes[id.index()].started);
+        let primary = primary
+            .ok_or_else(|| wrong_nodes(words!("a list with at least 1 server that has started"), 0))?;
+        let lost_with =
+            ids().map(|id| cluster.lost_with(id.index()).into_iter().map(NodeId::at).collect()).collect();
+        Ok(Self {
+            controller: Box::new(controller(cluster)?),
+            system,
+            nodes: cluster.nodes.clone(),
+            lost_with,
+            servers,
+            primary,
+            latest: RefCell::default(),
+        })
+    }
+
+    pub(super) fn such(&self, test: impl Fn(NodeId, &Member) -> bool) -> NodeSet {
+        NodeId::all(self.nodes.len()).filter(|id| test(*id, &self.nodes[id.index()])).collect()
+    }
+
+    /// The nodes that fail with any of these.
+    pub(super) fn taken_by(&self, nodes: &[usize]) -> NodeSet {
+        nodes
+            .iter()
+            .filter_map(|node| self.lost_with.get(*node))
+            .fold(NodeSet::EMPTY, |all, own| all.or(*own))
+    }
+
+    pub fn net(&self, damage: &Damage) -> Net {
+        let up = self
+            .such(|id, node| node.started && !damage.has(id.index(), node.place()))
+            .minus(self.taken_by(&damage.nodes));
+        let reach = |id: NodeId| {
+            let places = if up.contains(id) { damage.reach(self.nodes[id.index()].place()) } else { 0 };
+            let reached = if places == damage.reach(NOWHERE) {
+                up
+            } else {
+                up.and(self.such(|_, other| places >> other.place() & 1 == 1))
+            };
+            let islands = damage.isolated.iter().filter_map(|node| self.lost_with.get(*node));
+            islands.fold(reached, |reached, island| {
+                if island.contains(id) { reached.and(*island) } else { reached.minus(*island) }
+            })
+        };
+        Net {
+            servers: self.servers,
+            arbiters: self.such(|_, node| node.arbiter),
+            up,
+            reach: NodeId::all(self.nodes.len()).map(reach).collect(),
+            registered: NodeSet::EMPTY,
+            winner: None,
+        }
+    }
+
+    /// In a clean shutdown, `draining` is the network over which the primary can send its last writes.
+    fn settle(&self, net: &Net, before: State, draining: Option<&Net>) -> Transition {
+        let mut after = self.controller.settle(net, &before);
+        let has_drained = draining.is_some_and(|links| links.reach(before.primary).contains(after.primary))
+            && self.controller.drains()
+            && !net.up.contains(before.primary);
+        if has_drained && before.in_sync.contains(after.primary) {
+            after.lost_with = None;
+        }
+        // A further failure does not confirm an uncertain promotion.
+        if self.writes(&before) == Answer::Depends && after.verdict.writes() {
+            (after.verdict, after.tally, after.clause) = (before.verdict, before.tally, before.clause);
+        }
+        Transition { before, after }
+    }
+
+    pub(super) const fn writes(&self, state: &State) -> Answer {
+        state.verdict.outcome(self.system).writes
+    }
+
+    /// Every way in which the cluster can settle from these states. In the first, the first candidate wins.
+    fn transitions(&self, mut net: Net, states: &[State], draining: Option<&Net>) -> Vec<Transition> {
+        let registrations = match self.system.has_controller() {
+            true => net.registrations(self.controller.forwards()),
+            false => vec![NodeSet::EMPTY],
+        };
+        let mut all: Vec<Transition> = Vec::new();
+        for (before, registered) in
+            states.iter().flat_map(|state| registrations.iter().map(move |own| (*state, *own)))
+        {
+            net.registered = registered;
+            for winner in std::iter::once(None).chain(net.servers.and(net.up).iter().map(Some)) {
+                net.winner = winner;
+                let next = self.settle(&net, before, draining);
+                if all.iter().all(|known| !known.after.is_like(&next.after)) {
+                    all.push(next);
+                }
+                if next.after.primary == before.primary {
+                    break;
+                }
+            }
+        }
+        all
+    }
+
+    fn start(&self) -> Vec<Transition> {
+        let net = self.net(&Damage::default());
+        let start = State {
+            primary: self.primary,
+            in_sync: net.replicas(self.primary),
+            registered: net.servers.and(net.up),
+            is_promoted: false,
+            lost_with: None,
+            verdict: Verdict::Writes,
+            tally: Tally::default(),
+            clause: primary_stays,
+        };
+        self.transitions(net, &[start], None)
+    }
+
+    /// The possible transitions at the start, and for each step.
+    pub(super) fn history(&self, steps: &[Step]) -> Ref<'_, [Vec<Transition>]> {
+        let (mut known, mut history) = self.latest.take();
+        let common = known.iter().zip(steps).take_while(|(known, step)| known == step).count();
+        known.truncate(common);
+        history.resize_with(common + 1, || self.start());
+        for (index, step) in steps.iter().enumerate().skip(common) {
+            let damage = Damage::of(&steps[..=index]);
+            let links = step.clean.then(|| self.net(&damage.links_only()));
+            let states: Vec<State> = history[index].iter().map(|own| own.after).collect();
+            history.push(self.transitions(self.net(&damage), &states, links.as_ref()));
+            known.push(step.clone());
+        }
+        self.latest.replace((known, history));
+        Ref::map(self.latest.borrow(), |(_, history)| history.as_slice())
+    }
+
+    /// The primary at the start and after each step, if the first candidate always wins.
+    pub fn primaries(&self, steps: &[Step]) -> Vec<usize> {
+        self.history(steps).iter().map(|all| all[0].after.primary.index()).collect()
+    }
+
+    pub(super) fn last(&self, steps: &[Step]) -> Vec<Transition> {
+        self.history(steps)[steps.len()].clone()
+    }
+
+    /// A node for each running machine, grouped by the effect that their crashes have on writes.
+    pub(super) fn machines(&self) -> Vec<Vec<usize>> {
+        let (started, named) = (self.such(|_, node| node.started), self.controller.named());
+        let role = |id: NodeId| {
+            let node = &self.nodes[id.index()];
+            (
+                [
+                    id == self.primary,
+                    named.contains(id),
+                    node.arbiter,
+                    node.priority > 0.0,
+                    node.sync,
+                    node.nosync,
+                ],
+                node.lag,
+            )
+        };
+        let roles = |node: usize| self.lost_with[node].and(started).iter().map(role);
+        let (mut groups, mut seen) = (Vec::<Vec<usize>>::new(), NodeSet::EMPTY);
+        for id in started.and(self.servers).iter().chain(started.iter()) {
+            if seen.contains(id) {
+                continue;
+            }
+            seen = seen.or(self.lost_with[id.index()]);
+            match groups.iter_mut().find(|group| roles(group[0]).eq(roles(id.index()))) {
+                Some(group) => group.push(id.index()),
+                None => groups.push(vec![id.index()]),
+            }
+        }
+        groups
+    }
+
+    /// A course of the last step that loses a write.
+    pub(super) fn losing(&self, steps: &[Step]) -> Option<Transition> {
+        self.last(steps).into_iter().find(|own| own.after.lost_with.is_some())
+    }
+}
