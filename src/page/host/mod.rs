@@ -498,8 +498,8 @@ impl Host {
         self.inner.wish.emit(Wish::Lesson(step));
     }
 
-    /// Opens a file of any kind or the files of one cluster, or says why not.
-    pub(crate) fn open_files(&self, files: &web_sys::FileList) {
+    /// Opens a file of any kind or the files of one cluster, or says why not. Takes a `FileList` or an array.
+    pub(crate) fn open_files(&self, files: &wasm_bindgen::JsValue) {
         // The list is copied, because it changes with the element or event that it belongs to.
         self.inner.wish.emit(Wish::Open(js_sys::Array::from(files)));
     }

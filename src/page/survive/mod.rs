@@ -122,7 +122,11 @@ fn assumptions(host: &Host, known: &Known, may: bool, lang: Lang) -> Html {
         let confirm = own.id.as_ref().filter(|_| may).map(|id| {
 let (host, mut confirmed) = (host.clone(), cluster.clone());
 confirmed.assumptions.retain(|other| other != id);
-let onclick = move |_| change(&host, &confirmed);
+let onclick = move |_| {
+                // This button is about to disappear.
+                crate::platform::dom::focus(".survive-table");
+                change(&host, &confirmed);
+            };
 html! { <button class="btn" type="button" aria-describedby={label.clone()} {onclick}>{ words::CONFIRM.get(lang) }</button> }
 });
         html! { <li><span id={label}>{ with_code(own.text.get(lang)) }</span>{ confirm }</li> }
@@ -130,7 +134,9 @@ html! { <button class="btn" type="button" aria-describedby={label.clone()} {oncl
     let summary = say(words::ASSUMPTIONS, lang, &[("n", &survey.assumptions.len().to_string())]);
     let list =
         html! { <ul class="survive-assumed">{ for survey.assumptions.iter().enumerate().map(item) }</ul> };
-    html! { <div>if !survey.assumptions.is_empty() { <h3>{ summary }</h3>{ list } }</div> }
+    let is_incomplete = may && survey.rows.iter().any(|row| !row.depends_on.is_empty());
+    let hint = is_incomplete.then(|| html! { <p class="hint">{ words::TOGETHER.get(lang) }</p> });
+    html! { <div>if !survey.assumptions.is_empty() { <h3>{ summary }</h3>{ hint }{ list } }</div> }
 }
 
 fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: Lang) -> Html {
@@ -201,8 +207,8 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
             <p class="hint">{ with_code(survey.rule.get(lang)) }</p>
             <Table host={host.clone()} known={known.clone()} {shown} {lang} />
             <div>{ below }</div>
-            { data }
             { assumptions(host, known, may, lang) }
+            { data }
             <p class="hint survive-model">{ about }</p>
             { folded(host, words::NOTES.get(lang), notes) }
         </div>

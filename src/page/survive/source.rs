@@ -4,10 +4,11 @@ use super::{open, words};
 use crate::controls::Picker;
 use crate::host::Host;
 use crate::words::{NOT_OPENED, say};
+use js_sys::Array;
 use quorate::model::Lang;
 use quorate::scenario::Refusal;
 use quorate::survive::{self, Cluster, Imported, READY};
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Opens the cluster of a document or of a system's own file, or says why not. Returns whether it did.
@@ -77,10 +78,21 @@ pub(super) fn Source(props: &SourceProps) -> Html {
         })
     };
     let on_file = {
-        let (host, is_pasting) = (host.clone(), is_pasting.clone());
+        let (host, area, is_pasting) = (host.clone(), area.clone(), is_pasting.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            if let Some(files) = input.files() {
+            if let Some(files) = input.files().map(|files| Array::from(&files)) {
+                // The files complement the text in the box.
+                let text = area
+                    .cast::<HtmlTextAreaElement>()
+                    .map(|area| area.value())
+                    .filter(|text| !text.trim().is_empty());
+                let pasted = text.map(|text| {
+                    File::new_with_str_sequence(&Array::of1(&text.into()), words::PASTED.get(lang))
+                });
+                if let Some(Ok(file)) = pasted {
+                    files.unshift(&file);
+                }
                 host.open_files(&files);
             }
             // The same files may be opened again after they have been edited.

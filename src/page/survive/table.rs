@@ -89,7 +89,7 @@ pub(super) fn Table(props: &TableProps) -> Html {
     };
     let more = say(words::MORE_ROWS, lang, &[("n", &rest.len().to_string())]);
     html! {
-        <div class="survive-table">
+        <div class="survive-table" tabindex="-1">
             <p aria-hidden="true"><span>{ words::IF_LOST.get(lang) }</span><span>{ words::THEN.get(lang) }</span></p>
             <ul aria-label={words::ROWS.get(lang)}>{ for first.iter().map(line) }</ul>
             if is_folded {

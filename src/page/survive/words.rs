@@ -9,6 +9,7 @@ crate::words::words! {
     MORE_ROWS: "Other failures ({n})";
     NOTES: "Notes";
     ASSUMPTIONS: "Assumptions ({n})";
+    TOGETHER: "Paste any missing output together with your original input.";
     CONFIRM: "Confirm";
     RECOVERY: "If the failed nodes cannot be restored";
     SEVERAL: "Open one file at a time, unless the files describe one cluster.";

@@ -37,11 +37,14 @@ impl Cluster {
         (0..self.nodes.len()).find(|node| self.nodes[*node].machine() == name && !self.is_guest(*node))
     }
 
-    /// Moves a node to a machine, and to that machine's site.
+    /// Moves a node to a machine, and to that machine's site. Nodes that name it as their host move with it.
     #[doc(hidden)]
     pub fn set_host(&mut self, node: usize, host: &str) {
         let site = self.nodes.iter().find(|other| other.machine() == host).map(|other| other.site);
-        if let Some(own) = self.nodes.get_mut(node) {
+        let Some(name) = self.nodes.get(node).map(|own| own.name.clone()) else { return };
+        for own in
+            self.nodes.iter_mut().filter(|own| own.name == name || own.host == name && !host.is_empty())
+        {
             (own.host, own.site) = (host.into(), site.unwrap_or(own.site));
         }
     }

@@ -1,7 +1,7 @@
 //! Changes of one node that touch more than one field.
 
 use super::profile::Arbiters;
-use super::{Attribute, Cluster};
+use super::{Attribute, Cluster, OptionKind};
 use crate::quorum::Stake;
 use serde_json::{Map, Value};
 
@@ -30,7 +30,7 @@ impl Cluster {
         self.carry_options(&before);
     }
 
-    /// Renames a node, and updates the hosts, partitions and assumptions that refer to it.
+    /// Renames a node, and updates the hosts, partitions, options and assumptions that refer to it.
     #[doc(hidden)]
     pub fn rename_node(&mut self, node: usize, name: &str) {
         let Some(own) = self.nodes.get_mut(node) else { return };
@@ -38,6 +38,11 @@ impl Cluster {
         for id in &mut self.assumptions {
             if let Some((fact, _)) = id.split_once(':').filter(|(_, subject)| *subject == old) {
                 *id = format!("{fact}:{name}");
+            }
+        }
+        for option in self.system.options().iter().filter(|option| option.kind == OptionKind::Text) {
+            if let Some(Value::String(list)) = self.options.get_mut(option.id) {
+                *list = renamed(list, &old, name);
             }
         }
         let hosts = self.nodes.iter_mut().map(|node| &mut node.host);
@@ -108,4 +113,13 @@ impl Cluster {
         }
         self.options = options;
     }
+}
+
+/// Replaces a name in a list such as `ANY 1 (a, "b")`.
+fn renamed(list: &str, old: &str, new: &str) -> String {
+    const SEPARATORS: [char; 5] = [' ', ',', '(', ')', '"'];
+    let replace = |part: &str| {
+        if part.trim_end_matches(SEPARATORS) == old { part.replacen(old, new, 1) } else { part.into() }
+    };
+    list.split_inclusive(SEPARATORS).map(replace).collect()
 }

@@ -21,9 +21,10 @@ pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2])
     // scales of time cannot be compared.
     let is_same_scale =
         old.system.descriptor().model.time_scale.is_none_or(|id| old.options.get(id) == new.options.get(id));
+    let (was, is) = (how(old, row)?, how(new, row)?);
     let heading = match count(old, row)
         .zip(count(new, row))
-        .filter(|(before, now)| is_same_scale && before != now)
+        .filter(|(before, now)| is_same_scale && before != now && was != is)
     {
         Some((before, now)) => words!(
             "If you lose {lost}, the number of writes lost in the simulation changes from {before} to {now}.",
@@ -33,8 +34,7 @@ pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2])
         ),
         None => words!("If you lose {lost}:", lost = row.lost),
     };
-    let (was, is) =
-        (words!("Before: {how}", how = how(old, row)?), words!("Now: {how}", how = how(new, row)?));
+    let (was, is) = (words!("Before: {how}", how = was), words!("Now: {how}", how = is));
     let other = first_loss(&after.rows).filter(|other| other.steps != row.steps).map(|_| after.data.clone());
     Some([heading, was, is].into_iter().chain(other).collect())
 }

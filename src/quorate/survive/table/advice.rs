@@ -225,6 +225,7 @@ impl Change {
             Self::Add(_) => {
                 add(match changed.nodes.last().map(|node| node.votes).filter(|votes| votes.get() != 1) {
                     Some(power) => words!("a validator with a power of {power}", power),
+                    None if cluster.system.fails_over() => words!("a replica"),
                     None => words!("a node"),
                 })
             }

@@ -109,3 +109,13 @@ fn the_tolerance_of_a_large_cluster_is_exact() {
     assert_eq!(cluster.after(&steps(&cluster, "m1,m2,m3,m4,m6")).writes, Answer::No);
     assert_eq!(cluster.survey().tolerance, Some(4));
 }
+
+#[test]
+fn references_follow_a_server_that_is_renamed_or_moved() {
+    let cluster = Cluster::from_value(&document("postgresql-patroni", &["a", "b", "c"])).expect("a cluster");
+    let mut cluster = cluster.with_option("synchronous_standby_names", "ANY 1 (b, bb)");
+    cluster.rename_node(1, "x");
+    cluster.set_host(1, "machine");
+    assert_eq!(cluster.options["synchronous_standby_names"], "ANY 1 (x, bb)");
+    assert_eq!((cluster.check(), cluster.lost_with(1)), (Ok(()), vec![1, 4]));
+}

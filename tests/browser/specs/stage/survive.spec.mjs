@@ -7,7 +7,7 @@ import { addressWith, gallery, linkTo, middleOf, node, traceAfter, traceOf } fro
 const button = (page, name) => page.getByRole("button", { name, exact: typeof name === "string" });
 const table = (page) => page.getByRole("complementary", { name: "Will my cluster survive?" });
 const site = (page, name) => button(page, new RegExp(`^Site ${name}`));
-const row = (page, lost) => table(page).getByRole("listitem").getByRole("button", { name: new RegExp(`^${lost} `) }).first();
+const row = (page, lost) => table(page).getByRole("listitem").getByRole("button", { name: new RegExp(`^${lost} (?!or |and )`) }).first();
 
 const unfold = (page) => table(page).getByText("Other failures").click();
 
@@ -33,6 +33,7 @@ test("the catalogue asks, a row plays its run, and the advice mends two sites", 
   await expect(row(page, "Frankfurt")).toContainText("keeps writing");
   await addressWith(page, ({ sites = {} }) => Object.keys(sites).length === 3);
   await page.reload();
+  await unfold(page);
   await expect(row(page, "Frankfurt")).toContainText("keeps writing");
 });
 
@@ -153,13 +154,14 @@ test("an assumption survives a reload and an embed, until it is confirmed", asyn
   await dropFiles(page, { "cluster.json": JSON.stringify(cluster) });
   await addressWith(page, (run) => run.cluster?.assumptions?.length === 1);
   const { hash } = new URL(page.url());
-  for (const address of [`./?embed${hash}`, `./${hash}`]) {
+  for (const address of [`./?embed${hash}&open=watch`, `./${hash}`]) {
     await page.goto(address);
     await expect(row(page, "any 1 node")).toContainText("depends on knob");
     await expect(table(page).locator(".survive-assumed")).toContainText("does not model knob");
   }
   await check(page, "the assumptions of a cluster");
-  await button(page, "Confirm").click();
+  await button(page, "Confirm").press("Enter");
+  await expect(page.locator(".survive-table")).toBeFocused();
   await expect(row(page, "any 1 node").locator(".good")).toContainText("keeps writing");
 });
 
@@ -170,4 +172,12 @@ test("the weakest row comes first, and the table fits a laptop", async ({ page }
   await expect(table(page).getByText("Other failures")).toBeInViewport();
   await table(page).getByText("If the failed nodes cannot be restored").click();
   await expect(table(page).getByRole("link")).toHaveAttribute("href", /^https:\/\/etcd\.io\//);
+});
+
+test("opened files complement the pasted text", async ({ page }) => {
+  await page.goto("./#scenario=cluster/two-sites");
+  await button(page, "Paste your own").click();
+  await page.getByLabel("Your configuration").fill("sentinel monitor shop 10.20.30.1 6379 2");
+  await page.getByLabel("Open files").setInputFiles({ name: "redis.conf", mimeType: "text/plain", buffer: Buffer.from("min-replicas-to-write 1") });
+  await addressWith(page, ({ cluster }) => cluster?.options?.quorum === 2 && cluster.options["min-replicas-to-write"] === 1);
 });
