@@ -3,7 +3,7 @@
 
 use quorate::ask::Run;
 use quorate::draw::{Shape, Sight, Stage};
-use quorate::model::{Lang, Time};
+use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{Path, Scenario, find, from_json};
 use quorate::sim::{Cluster, Frame, Moment};
 use quorate::tell::{Stop, Tale, poster};
@@ -335,6 +335,87 @@ fn every_label_of_a_first_story_is_attached_and_uncrossed() {
     }
     assert!(faults.is_empty(), "{} faults in {pictures} pictures:\n{}", faults.len(), faults.join("\n"));
     assert!(pictures > 1_000, "{pictures}");
+}
+
+/// The stories of the lecture on elections.
+fn lecture() -> Vec<Scenario> {
+    let stories: Vec<_> =
+        std::iter::successors(find("raft/first-election").cloned(), Scenario::leads_to).collect();
+    assert_eq!(stories.len(), 5);
+    stories
+}
+
+/// The term and vote of a node after an event, according to the rules in the trace.
+fn term_and_vote(run: &dyn Cluster, node: NodeId, event: u32) -> (u32, Option<NodeId>) {
+    let (mut term, mut vote) = (0, None);
+    let records = &run.trace().records()[..run.trace().records_until(event)];
+    for rule in records.iter().filter(|record| record.node == node).filter_map(|record| record.rule()) {
+        match run.spec().rules[usize::from(rule.code)].name {
+            "Campaign" => (term, vote) = (rule.args[0], Some(node)),
+            "AdoptTerm" | "StepDown" => (term, vote) = (rule.args[0], None),
+            "GrantVote" => vote = Some(NodeId::at(rule.args[0] as usize)),
+            _ => {}
+        }
+    }
+    (term, vote)
+}
+
+#[test]
+fn the_lecture_shows_every_term_and_vote_beside_the_logs() {
+    let projectors = [((1_366.0, 410.0), 1.37), ((1_024.0, 520.0), 1.31), ((1_920.0, 730.0), 1.92)];
+    let mut faults = Vec::new();
+    for scenario in lecture() {
+        let mut run = Run::of(&scenario).cluster;
+        let tale = Tale::of(&scenario, &scenario.story, true, &*run);
+        assert_eq!(tale.stops().len(), scenario.story.len(), "{}", scenario.id);
+        let screens = projectors.into_iter().chain([SCREENS[0], ((374.0, 400.0), 1.15)]);
+        for (screen, lang) in screens.flat_map(|screen| [(screen, Lang::En), (screen, Lang::Zh)]) {
+            let [term_word, voted, no_vote] = if lang == Lang::En {
+                ["term", "vote:", "no vote"]
+            } else {
+                ["任期", "投给", "未投票"]
+            };
+            let mut stage = Stage::default();
+            for stop in tale.stops() {
+                run.seek(stop.moment(&*run));
+                let marks = draw(&scenario, &mut *run, Some(stop), screen, lang, &mut stage);
+                let mut found = [crossings(&marks), strays(&marks)].concat();
+                found.extend((!marks.iter().any(|mark| mark.is("sc-log"))).then(|| "no logs".to_owned()));
+                for node in scenario.nodes() {
+                    let name =
+                        marks.iter().find(|mark| mark.is("node-name") && mark.text == node.to_string());
+                    let origin = name.expect("a name").origin;
+                    let (term, vote) = term_and_vote(&*run, node, stop.event);
+                    let vote = vote.map_or(no_vote.to_owned(), |candidate| format!("{voted} {candidate}"));
+                    for text in [format!("{term_word} {term}"), vote] {
+                        if !marks.iter().any(|mark| mark.origin == origin && mark.text == text) {
+                            found.push(format!("{node} lacks “{text}”"));
+                        }
+                    }
+                }
+                let place = format!("{} at {} ms, {:?}, {lang:?}", scenario.id, stop.at.as_ms(), screen.0);
+                faults.extend(found.into_iter().map(|fault| format!("{place}: {fault}")));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+}
+
+#[test]
+fn the_lecture_names_the_node_of_every_timeout_vote_and_refusal() {
+    for scenario in lecture() {
+        let run = Run::of(&scenario).cluster;
+        let tale = Tale::of(&scenario, &scenario.story, true, &*run);
+        for record in run.trace().records() {
+            let rule = record.rule().map_or("", |rule| run.spec().rules[usize::from(rule.code)].name);
+            let verbs = [("Campaign", "times out"), ("GrantVote", "vote"), ("RefuseVote", "refuse")];
+            let Some((_, verb)) = verbs.iter().find(|(name, _)| rule.starts_with(name)) else { continue };
+            let stops = tale.stops().iter().filter(|stop| stop.at == record.at());
+            let mut captions = stops.map(|stop| stop.caption(&scenario, &*run, Lang::En).text);
+            let is_told = captions.any(|text| text.contains(verb) && text.contains(&record.node.to_string()));
+            assert!(is_told, "{}: {rule} on {} at {}", scenario.id, record.node, record.at());
+        }
+    }
 }
 
 /// The shapes that have no caption in their colour. Roles and the labels of messages may be left out where room is short.

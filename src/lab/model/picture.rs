@@ -41,6 +41,12 @@ pub struct Layout {
     /// If the groups keep versions: the rule that ends a read-only transaction. Its facts are two keys, each with its value.
     #[doc(hidden)]
     pub snapshot_rule: Option<&'static str>,
+    /// If each server votes for one candidate per epoch: the rule by which it does so. See [`Card::voted_for`].
+    #[doc(hidden)]
+    pub vote_rule: Option<&'static str>,
+    /// Whether the scenario's story has a step for that rule.
+    #[doc(hidden)]
+    pub narrates_votes: bool,
     /// The name of a server's epoch, if it is not that of the [`Spec`].
     pub epoch: Option<Text>,
     /// The way in which logs are drawn.
@@ -359,6 +365,9 @@ impl Layout {
 pub struct Card {
     /// The rows, from the top.
     pub rows: Vec<Row>,
+    /// The candidate that this node has voted for in its current epoch.
+    #[doc(hidden)]
+    pub voted_for: Option<NodeId>,
     /// The nodes whose promotion this node would not allow.
     #[doc(hidden)]
     pub barred: NodeSet,

@@ -127,7 +127,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     }
 }
 
-/// Continues a presentation. Unreached goals are skipped, and after the last one the next lesson is opened.
+/// Continues a presentation. Unreached goals are skipped, and after the last step the next lesson is opened.
 fn go_on(host: &Host) -> Asked {
     // The selection belongs to the previous sentence.
     host.act(Action::Select(Selection::Nothing));
@@ -143,7 +143,14 @@ fn go_on(host: &Host) -> Asked {
             host.act(Action::LeaveGoal);
             host.act(Action::Tell(1));
         }
-        None => host.act(Action::Tell(1)),
+        None => {
+            let next = host.read(|session| {
+                let stops = session.telling(host.lang())?.stops;
+                let is_over = goal.is_none() && session.stop() + 1 >= stops && !session.is_asked();
+                (is_over && session.computing().is_none()).then(|| session.scenario().leads_to())?
+            });
+            host.act(next.map_or(Action::Tell(1), |next| Action::Open(Box::new(next), None)));
+        }
     }
     Asked::Done
 }

@@ -40,6 +40,9 @@ pub(super) struct Live {
     pub(super) has_logs_beside: bool,
     is_figure: bool,
     shows_overlap: bool,
+    is_presented: bool,
+    /// Whether the story that was opened narrates votes. The diagram keeps them after an edit.
+    narrates_votes: bool,
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
     pub(super) stage: Stage,
@@ -73,8 +76,10 @@ pub(super) fn lab(session: &Session, side: Side) -> &Lab {
 }
 
 impl Live {
-    pub(super) fn new(&StageProps { side, told, is_figure, shows_overlap, .. }: &StageProps) -> Self {
-        Self { side, told, is_figure, shows_overlap, ..Self::default() }
+    pub(super) fn new(
+        &StageProps { side, told, is_figure, shows_overlap, is_presented, .. }: &StageProps,
+    ) -> Self {
+        Self { side, told, is_figure, shows_overlap, is_presented, ..Self::default() }
     }
 
     /// The selection as far as it concerns this stage. Messages and violations belong to the lab with the
@@ -102,6 +107,9 @@ impl Live {
     ) {
         self.has_parted &= size == self.size;
         let last = std::mem::replace(&mut self.opened, std::rc::Rc::downgrade(session.opened()));
+        if !last.ptr_eq(&self.opened) {
+            self.narrates_votes = session.opened().layout().narrates_votes;
+        }
         if !last.ptr_eq(&self.opened) && !last.ptr_eq(&std::rc::Weak::new()) {
             (self.down, self.step) = Default::default();
             if !host.is_embedded() {
@@ -149,6 +157,7 @@ impl Live {
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
         (sight.down, sight.clocks, sight.step) = (self.down, self.clocks, self.step);
         (sight.is_figure, sight.shows_overlap) = (self.is_figure, self.shows_overlap);
+        sight.shows_voters |= self.is_presented || self.narrates_votes;
         sight.has_steppers = !self.is_figure && !self.has_votes && session.may_edit("weights");
         (sight.has_votes_beside, sight.has_logs_beside) = (self.has_votes, self.has_logs_beside);
         if self.story.event == lab.frame().event {

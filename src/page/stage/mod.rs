@@ -43,6 +43,9 @@ pub(crate) struct StageProps {
     /// Whether the votes stand beside it, so that it needs no buttons for them.
     #[prop_or_default]
     pub(crate) has_votes: bool,
+    /// Whether it is shown to an audience, in Present mode or on a slide.
+    #[prop_or_default]
+    pub(crate) is_presented: bool,
     /// Whether the inspector beside it shows the logs.
     #[prop_or_default]
     pub(crate) has_logs_beside: bool,

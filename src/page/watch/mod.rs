@@ -168,6 +168,12 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         && host.read(|session| session.may_change() && !has_table(session));
     // In a low, wide window the words stand beside the picture.
     let is_alone = has_votes && !has_side && !host.is_embedded();
+    let is_presented = *mode == Mode::Present || host.page().asked().is_slide;
+    // The diagram of an election takes the room of the timeline, until the presenter changes the run.
+    let is_lecture = is_alone
+        && is_presented
+        && seen.goal.is_none()
+        && host.read(|session| session.focused().layout().narrates_votes);
     let is_inviting =
         seen.fresh && !seen.playing && *mode == Mode::Watch && !host.is_embedded() && host.read(is_first);
     // A phone shows either the timeline or the votes. It turns to those that a link or a goal is about.
@@ -191,9 +197,9 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         *focused.borrow_mut() = event.related_target().is_none();
     });
     html! {
-        <main class={classes!("watch-main", is_alone.then_some("alone"), is_inviting.then_some("fresh"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
+        <main class={classes!("watch-main", is_alone.then_some("alone"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} />
+                <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} />
             </section>
             <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
             if has_votes { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }

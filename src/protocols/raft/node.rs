@@ -130,7 +130,13 @@ impl Protocol for Raft {
     }
 
     fn layout(_config: &Config) -> crate::model::picture::Layout {
-        super::picture::layout()
+        let mut layout = super::picture::layout();
+        layout.vote_rule = Some("GrantVote");
+        layout
+    }
+
+    fn card(&self, _config: &Config, _now: LocalTime, card: &mut crate::model::picture::Card) {
+        card.voted_for = self.server.durable.voted_for;
     }
 
     fn gathering(&self, config: &Config) -> Option<Gathering> {

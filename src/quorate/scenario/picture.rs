@@ -1,7 +1,7 @@
 //! What a scenario adds to its protocol's picture: the names of the nodes, the shape of its quorums, and the view of each
 //! step of its story.
 
-use super::{Beat, Quorums, Scenario, Words};
+use super::{Beat, Quorums, Scenario, What, Words};
 use crate::model::picture::{Frame, Group, Layout, Places};
 use crate::model::{Expr, Lang, Names, NodeId, NodeSet, Setup};
 use crate::quorum::System;
@@ -56,6 +56,10 @@ impl Scenario {
                 layout.aliases.push((lang, (late.aliases)(self, lang)));
             }
         }
+        layout.narrates_votes = self.story.iter().filter_map(|beat| beat.cue).any(|cue| {
+            let What::Rule { rule, .. } = cue.when.what else { return false };
+            self.spec().rules.get(usize::from(rule)).is_some_and(|rule| Some(rule.name) == layout.vote_rule)
+        });
         let mut layout = layout.completed(self.weights.len());
         if let Some(quorums) = &self.quorums {
             let voters =

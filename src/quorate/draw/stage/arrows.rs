@@ -80,6 +80,8 @@ pub(super) struct Arrows {
     holds_back: bool,
     /// Whether there are too many for arrows.
     is_crowded: bool,
+    /// Whether the scene explains elections, for which heartbeats and timers matter.
+    has_voters: bool,
 }
 
 impl Arrows {
@@ -88,11 +90,12 @@ impl Arrows {
         if places.bodies.len() != frame.nodes.len() {
             return;
         }
+        self.has_voters = scene.has_voters;
         self.holds_back = sight.is_told
             && scene.quorums.is_fresh
             && matches!(scene.aside, Aside::Logs(_) | Aside::Chosen(_));
         let font = (places.sizes.font - 1.0).max(LEGIBLE);
-        let message = |from: NodeId, to: NodeId, fact: &Fact, seen, motion| {
+        let message = |from: NodeId, to: NodeId, fact: &Fact, seen: (Time, Time), motion| {
             let tone = spec.messages.get(usize::from(fact.code)).map(|word| word.tone);
             let (curve, ink, text) = (route(places, from, to), ink(spec, fact), words.message(from, fact));
             let is_lost = matches!(motion, Motion::Dropped | Motion::Flies(Flight { lost: Some(_), .. }));
@@ -100,10 +103,12 @@ impl Arrows {
             let is_of_rival =
                 asker.is_rival && ink == Ink::Hue(words.hue(frame.nodes[asker.id.index()].epoch));
             let is_shown = |node| sight.shown.is_empty() || sight.shown.contains(node);
+            // Of several equal votes or refusals, the one that was just sent gets the label.
+            let is_news = !scene.has_voters || seen.0 == frame.at;
             Arrow {
                 curve,
                 ink: if is_of_rival { Ink::Hue(asker.hue) } else { ink },
-                is_named: motion == Motion::Arrived || sight.shown.contains(from),
+                is_named: motion == Motion::Arrived || sight.shown.contains(from) && is_news,
                 is_faint: !is_shown(from) && !is_shown(to) && !is_lost && motion != Motion::Arrived,
                 text,
                 label: None,
@@ -139,7 +144,8 @@ impl Arrows {
             {
                 let arrow =
                     message(record.peer, record.node, &fact, (frame.at, frame.at + Span(1)), Motion::Arrived);
-                all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey));
+                let is_narrated = scene.has_voters && sight.shown.contains(record.node);
+                all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey || is_narrated));
             }
         }
         // A message that is dropped is gone at once, so its cross stays for a while.
@@ -224,7 +230,7 @@ impl Arrows {
         let every = frame.flights.len().div_ceil(DOTS_MAX).next_power_of_two();
         frame.flights.iter().filter_map(move |flight| {
             let ink = ink(spec, &flight.brief);
-            let is_dot = if ink == Ink::Grey { !sight.is_told } else { self.is_crowded };
+            let is_dot = if ink == Ink::Grey { !sight.is_told || self.has_voters } else { self.is_crowded };
             // The same messages are left out in every frame.
             let number = flight.from.index() + flight.to.index() + flight.nth as usize;
             (is_dot && number.is_multiple_of(every) && !self.is_held_back(flight, frame.at)).then(|| {
@@ -236,7 +242,7 @@ impl Arrows {
 
     pub(super) fn paint(&self, pen: &mut impl Pen, sight: &Sight, places: &Places, is_still: bool) {
         if !sight.is_figure {
-            timers(pen, sight, places);
+            timers(pen, sight, places, self.has_voters && !places.is_plain);
         }
         let dots: Vec<_> = self.dots(sight, places, is_still).collect();
         for index in 0..Ink::COUNT {
@@ -613,11 +619,12 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
     }
 }
 
-/// Draws the remaining time of each server's timer as an arc around it.
-fn timers(pen: &mut impl Pen, sight: &Sight, places: &Places) {
+/// Draws the remaining time of each server's timer as an arc around it. If they `stand_out`, candidates have one too.
+fn timers(pen: &mut impl Pen, sight: &Sight, places: &Places, stand_out: bool) {
     let mut any = false;
-    for node in sight.frame.nodes.iter().filter(|node| node.health == Health::Up && node.gathering.is_none())
-    {
+    for node in sight.frame.nodes.iter().filter(|node| {
+        node.health == Health::Up && if stand_out { !node.leads } else { node.gathering.is_none() }
+    }) {
         let body = places.body(node.id);
         let Some((_, timer)) = node.timer.filter(|_| places.is_round(node.id) && body.w == body.h) else {
             continue;
@@ -634,6 +641,7 @@ fn timers(pen: &mut impl Pen, sight: &Sight, places: &Places) {
         );
     }
     if any {
-        pen.stroke(Line(Colour::INK_3, if places.is_plain { 1.5 } else { 2.5 }, 0.35, true));
+        let (wide, opacity) = if stand_out { (3.5, 0.65) } else { (2.5, 0.35) };
+        pen.stroke(Line(Colour::INK_3, if places.is_plain { 1.5 } else { wide }, opacity, true));
     }
 }

@@ -161,7 +161,12 @@ impl Sheet<'_> {
                 let inside = vec![
                     rect("", cell, corner),
                     squeezed("", value, size, room.max(cell.w - 3.0), &tag.text),
-                    text("stamp", epoch, LEGIBLE, stamp),
+                    text(
+                        "stamp",
+                        epoch,
+                        if self.scene.has_voters && !is_low { font } else { LEGIBLE },
+                        stamp,
+                    ),
                 ];
                 tie(Shape::group(chip_class(tag), inside), &tag.ties)
             }

@@ -149,13 +149,22 @@ impl Sheet<'_> {
         let font = self.places.sizes.font;
         let mut shapes = vec![rect("node-body", own, own.h)];
         // Without room for its votes, a node still has its size and its pips.
-        let votes = actor.votes.as_ref().filter(|_| !self.places.is_plain);
+        let (votes, class, size) = match self.scene.has_voters {
+            true => (&actor.epoch, "node-epoch bold", font),
+            false => (&actor.votes, "node-votes", font - 2.5),
+        };
+        let votes = votes.as_ref().filter(|_| !self.places.is_plain);
         let votes = votes.map(|votes| {
             let duty = votes.split([',', '，']).next().unwrap_or(votes);
-            [votes, duty].into_iter().find(|votes| has_room(votes, own.w * 0.95)).unwrap_or_default()
+            let number = votes.rsplit(' ').next().filter(|_| self.scene.has_voters);
+            [votes, number.unwrap_or(duty)]
+                .into_iter()
+                .find(|votes| has_room(votes, own.w * 0.95))
+                .unwrap_or_default()
         });
         let votes = votes.filter(|votes| !votes.is_empty());
-        let at = (0.0, if votes.is_some() { -(own.h * 0.12).max(6.0) } else { 0.0 });
+        let lift = if self.scene.has_voters { 2.0 } else { 0.0 };
+        let at = (0.0, if votes.is_some() { -(own.h * 0.12).max(6.0) - lift } else { 0.0 });
         if self.places.is_plain {
             let number = actor.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
             let name = [&actor.name, number].into_iter().find(|name| has_room(name, own.w - 3.0));
@@ -163,10 +172,8 @@ impl Sheet<'_> {
         } else {
             shapes.push(squeezed("node-name bold", at, font + 3.0, own.w - 5.0, &actor.name));
         }
-        let at = (0.0, (own.h * 0.19).max(7.0));
-        shapes.extend(
-            votes.map(|votes| text("node-votes", at, fitted(votes, font - 2.5, own.w * 0.88), votes)),
-        );
+        let at = (0.0, (own.h * 0.19).max(7.0) - lift);
+        shapes.extend(votes.map(|votes| text(class, at, fitted(votes, size, own.w * 0.88), votes)));
         if actor.is_crowned {
             let scale = own.h / 72.0;
             let points = [

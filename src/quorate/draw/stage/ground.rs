@@ -9,6 +9,7 @@ use crate::model::{NodeId, NodeSet, said};
 use crate::view::names;
 use crate::view::scene::geometry::{Point, Rect, along, direction, distance, middle};
 use crate::view::scene::network::LinkState;
+use crate::view::scene::places::NARROW;
 use std::f64::consts::TAU;
 
 /// Identifies the line between two disjoint quorums among the arrows.
@@ -183,7 +184,9 @@ impl Sheet<'_> {
                 quorum.detail
             ));
             // On a phone there is no room to repeat the verdict on a side.
-            if self.places.is_tight && !quorum.is_complete && !self.scene.sides.is_empty() {
+            let is_small =
+                if self.scene.has_voters { self.places.size.0 < NARROW } else { self.places.is_tight };
+            if is_small && !quorum.is_complete && !self.scene.sides.is_empty() {
                 continue;
             }
             let own = Some(quorum.members.minus(quorums.both))

@@ -28,7 +28,8 @@ impl Sheet<'_> {
 
     /// The chips, role and epoch of a server, relative to its centre. They stand below it unless something is in the way.
     fn note(&mut self, actor: &Actor, has_steppers: bool) -> Option<Vec<Shape>> {
-        let (body, font) = (self.places.body(actor.id), (self.places.sizes.font - 1.0).max(LEGIBLE));
+        let (body, is_voter) = (self.places.body(actor.id), self.scene.has_voters);
+        let font = (self.places.sizes.font - if is_voter { 0.0 } else { 1.0 }).max(LEGIBLE);
         let mut tags: Vec<_> = actor.lines.iter().flat_map(|line| line.tags.clone()).take(3).collect();
         let tail = self.scene.tails.iter().find(|(node, _)| *node == actor.id && self.places.aside.is_none());
         if let Some((_, tail)) = tail.filter(|(_, tail)| !tail.is_empty()) {
@@ -61,11 +62,13 @@ impl Sheet<'_> {
         }
         let top = body.bottom() + if has_steppers { 32.0 } else { 4.0 };
         let area = Rect::at((body.x, top + full.1 / 2.0), full).within(&self.places.whole());
-        let (form, Placement { area, callout }) = if self.room.is_clear(&area.grown(-1.0)) {
+        // A vote stays at its server, even if that interrupts a wall.
+        let stays = is_voter && self.room.is_free(&area.grown(-1.0));
+        let (form, Placement { area, callout }) = if stays || self.room.is_clear(&area.grown(-1.0)) {
             self.room.take_label(area);
             (0, Placement { area, callout: None })
         } else {
-            let sizes = &[full, bare][..1 + usize::from(bare.1 > 0.0)];
+            let sizes = &[full, bare][..1 + usize::from(bare.1 > 0.0 && !is_voter)];
             self.room.place(sizes, &Request::near(&[(body.grown(5.0), true)]))?
         };
         let (x, mut y, mut shapes) = (area.x - body.x, area.top() - body.y, Vec::new());

@@ -117,6 +117,9 @@ pub struct Sight<'a> {
     /// Whether a figure of [`View::Quorums`] always shows two quorums, and never one with the nodes that may crash.
     #[doc(hidden)]
     pub shows_overlap: bool,
+    /// Whether a narrated scene shows each server's epoch and vote. By default it does if the story narrates votes.
+    #[doc(hidden)]
+    pub shows_voters: bool,
     /// The clocks in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step of that view whose past is pointed out.
@@ -169,6 +172,7 @@ impl<'a> Sight<'a> {
             has_logs_beside: false,
             is_figure: false,
             shows_overlap: false,
+            shows_voters: layout.narrates_votes,
             clocks,
             step,
         }
@@ -266,6 +270,8 @@ impl Stage {
         }
         if sight.is_figure && !is_trial {
             scene.simplify(&words, sight.frame);
+        } else if sight.shows_voters && sight.is_told && !is_trial {
+            scene.add_voters(&words, sight.frame);
         }
         if sight.has_votes_beside {
             scene.drop_bars();

@@ -139,7 +139,7 @@ pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Opt
 }
 
 /// What a node is there for, if that is more than to vote.
-fn duty(words: &Wording, node: &NodeFrame) -> Option<String> {
+pub(super) fn duty(words: &Wording, node: &NodeFrame) -> Option<String> {
     let (rule, lang) = (&words.run.plan().rule, words.lang);
     let topology = rule.topology();
     let duty = match topology.priority(node.id) {

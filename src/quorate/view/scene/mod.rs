@@ -4,6 +4,7 @@
 //! | what | file |
 //! |---|---|
 //! | nodes and their cards | `actors` |
+//! | each server's epoch and vote | `voters` |
 //! | clients and their requests | `clients`, `snapshots` |
 //! | logs, aligned by index; the chosen value; levels | `aside` |
 //! | quorums of the run; the quorums alone | `quorums`; `trial` |
@@ -35,6 +36,7 @@ mod snapshots;
 pub(crate) mod stakes;
 mod succession;
 mod trial;
+mod voters;
 mod walls;
 pub(crate) mod wording;
 
@@ -66,6 +68,7 @@ struct Builders {
     snapshot: fn(&Wording, &Frame, &mut Scene),
     trial: fn(&Wording, &Frame, NodeSet, Subject) -> Scene,
     tails: fn(&Wording, &Frame, &mut Scene),
+    voters: fn(&Wording, &Frame, &mut Scene),
     figure: fn(&Wording, &Frame, &mut Scene),
 }
 
@@ -82,6 +85,7 @@ impl Functions for Builders {
         snapshot: snapshots::add,
         trial: trial::of,
         tails: aside::add_tails,
+        voters: voters::add,
         figure: figure::simplify,
     };
 }
@@ -111,6 +115,8 @@ pub(crate) struct Scene {
     pub tails: Vec<(NodeId, Vec<Tag>)>,
     /// Whether it is a small figure in another page.
     pub is_figure: bool,
+    /// Whether each server has its epoch in its circle and its vote below it.
+    pub has_voters: bool,
 }
 
 /// A group of the layout, with its texts.
@@ -159,6 +165,7 @@ impl Scene {
             sides,
             tails: Vec::new(),
             is_figure: false,
+            has_voters: false,
         };
         if let Some(late) = BUILDERS.get().filter(|_| words.layout.promotes) {
             (late.succession)(words, frame, is_told, &mut scene);
@@ -182,6 +189,13 @@ impl Scene {
     pub(crate) fn simplify(&mut self, words: &Wording, frame: &Frame) {
         if let Some(late) = BUILDERS.get() {
             (late.figure)(words, frame, self);
+        }
+    }
+
+    /// Shows each server's epoch and vote.
+    pub(crate) fn add_voters(&mut self, words: &Wording, frame: &Frame) {
+        if let Some(late) = BUILDERS.get() {
+            (late.voters)(words, frame, self);
         }
     }
 

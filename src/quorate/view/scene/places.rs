@@ -138,6 +138,7 @@ pub(crate) struct Needs {
     /// Whether one of these is cut, and no wall shows that.
     pub(super) has_cuts: bool,
     pub(super) is_figure: bool,
+    pub(super) has_voters: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -269,6 +270,7 @@ impl Needs {
             has_trunks: !scene.trunks.is_empty(),
             has_cuts: scene.trunks.iter().any(|trunk| trunk.is_cut && !trunk.is_walled),
             is_figure: scene.is_figure,
+            has_voters: scene.has_voters,
         }
     }
 
@@ -338,11 +340,15 @@ impl Needs {
     pub(super) fn blank(&self, zoom: f64, rows: Option<usize>) -> Places {
         let (zoom, scale) = (zoom.max(1.0), zoom.min(1.0));
         let size = (self.size.0 / zoom, self.size.1 / zoom);
-        let is_tight = self.size.0 < NARROW || self.size.1 < 330.0 * self.zoom;
+        let is_tight = self.has_voters || self.size.0 < NARROW || self.size.1 < 330.0 * self.zoom;
         let mut sizes = if is_tight { TIGHT } else { WIDE }.shrunk(scale);
         let (is_plain, rows) = (rows.is_none(), rows.unwrap_or(0));
         if is_plain {
             sizes.radius = DOT * scale;
+        } else if self.has_voters {
+            // A circle holds two lines, and a log entry shows its epoch.
+            sizes.radius = sizes.font * if self.size.0 < NARROW { 1.9 } else { 2.2 };
+            sizes.slot.1 = sizes.slot.1.max(WIDE.slot.1 * scale);
         }
         if is_tight && self.size.0 >= NARROW {
             sizes.card *= 1.08;
@@ -449,7 +455,8 @@ impl Needs {
                     if is_named { (name.min(7.0) * (LEGIBLE + 2.0) + 2.0).max(whole_name) } else { 0.0 };
                 (wide.max(2.0 * sizes.radius), 2.0 * sizes.radius)
             } else if body == Body::Server {
-                let high = 2.0 * sizes.radius * (weight / lightest).sqrt().min(1.45);
+                let most = if self.has_voters { 1.15 } else { 1.45 };
+                let high = 2.0 * sizes.radius * (weight / lightest).sqrt().min(most);
                 let wide = (name * (sizes.font + 2.0) + 20.0 * scale).min(10.0 * sizes.font);
                 (high.max(wide).max(whole_name), high)
             } else {

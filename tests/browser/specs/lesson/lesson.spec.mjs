@@ -1,7 +1,7 @@
 // A lesson is written in the page, by somebody who knows no JSON.
 
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, caption, expectTrace, faults, gallery, inspector, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, unfoldWeights, weigh } from "../../support/steps.mjs";
+import { addressWith, caption, expectTrace, faults, gallery, inspector, linkTo, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, unfoldWeights, weigh } from "../../support/steps.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
@@ -13,7 +13,7 @@ const add = async (page, what) => {
 };
 const field = (page, name) => lesson(page).getByRole("textbox", { name, exact: true });
 /** A run without a story: S4 comes to lead. */
-const PLAIN = "./#scenario=raft/first-election";
+const PLAIN = `./${linkTo({ version: 1, protocol: "raft", seed: 7, duration: 1500 })}`;
 
 test("a changed copy does not bear its original's words until it is the original again", async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
@@ -157,6 +157,23 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
   for (const name of ["S1", "S2", "S3"]) await pupil.getByRole("button", { name: `Remove a vote from ${name}` }).click();
   await pupil.getByRole("button", { name: /^Next: The leader crashes/ }).click();
   await expect(pupil).toHaveTitle(/^The leader crashes/);
+});
+
+test("goals and claims offer each property by name", async ({ page }) => {
+  await open(page, "./#scenario=raft/hand-over");
+  await write(page);
+  await add(page, "Goal");
+  await page.keyboard.type("Elect two leaders in one term.");
+  const choose = (name, label) => lesson(page).getByRole("combobox", { name, exact: true }).selectOption({ label });
+  await choose("Condition 1", "A property is violated: at least once.");
+  await expect(lesson(page)).toContainText("This condition does not say which property must fail.");
+  await choose("Condition 1", "“Election Safety” is violated: at least once.");
+  await expect(lesson(page)).toContainText("“Election Safety” means that at most one leader is elected in a term.");
+  await choose("Condition 2", "“Log Matching” is violated: never.");
+  await addressWith(page, ({ story = [] }) => /"election-safety".*"log-matching"/.test(JSON.stringify(story)));
+  await lesson(page).getByRole("heading", { name: "Claims" }).click();
+  await choose("Choose a property", "“Validity” is violated: never.");
+  await expect(field(page, "Claim")).toHaveValue(/"violated": ?"validity"/);
 });
 
 test("what a goal asks for is its author's choice; until then it is kept, and viewers are not told of it", { tag: "@full" }, async ({ page, visitor }) => {

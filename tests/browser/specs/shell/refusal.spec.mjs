@@ -34,7 +34,7 @@ for (const [what, [link, sentence]] of Object.entries(links)) {
     await settled(page);
     expect(await traceOf(page)).toBe(before);
     await expect(page).toHaveTitle(/^Half is not a majority/);
-    await expect(page, "the address says what is there").toHaveURL(/#scenario=raft\/two-leaders&t=300$/);
+    await expect(page, "the address says what is there").toHaveURL(/#scenario=raft\/two-leaders&t=300&open=workbench$/);
   });
 }
 

@@ -47,7 +47,7 @@ test("Back goes to what was open before, as it was left, and many changes are on
   expect(await page.evaluate(() => history.length)).toBe(entries);
   await gallery(page, "Half is not a majority");
   const other = await traceAfter(page, left);
-  await expect(page).toHaveURL(/#scenario=raft\/two-leaders$/);
+  await expect(page).toHaveURL(/#scenario=raft\/two-leaders&open=workbench$/);
   expect(await page.evaluate(() => history.length)).toBe(entries + 1);
   await page.goBack();
   await expectTrace(page, left);

@@ -1,0 +1,37 @@
+//! Adds each server's epoch and vote to a scene, so that an audience can follow an election.
+
+use super::actors::{Line, duty};
+use super::wording::{Fill, Tag, Wording};
+use super::{DETAILED_MAX, Scene};
+use crate::model::said;
+use crate::sim::Frame;
+use crate::view::names;
+
+/// Does nothing unless the protocol has one vote per epoch. A crashed server keeps its last epoch and vote.
+pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    if words.layout.vote_rule.is_none() || frame.nodes.len() > DETAILED_MAX {
+        return;
+    }
+    scene.has_voters = true;
+    let lang = words.lang;
+    for node in &frame.nodes {
+        let epoch = words.run.inspect(node.id).epoch;
+        let candidate = words.run.card(node.id).voted_for.and_then(|id| scene.actors.get(id.index()));
+        let vote = match candidate {
+            Some(candidate) => {
+                let is_rival = candidate.is_rival && frame.nodes[candidate.id.index()].epoch == epoch;
+                let hue = if is_rival { candidate.hue } else { words.hue(epoch) };
+                Tag::new(said!(lang, "vote: {name}", name = candidate.name), hue, Fill::Pale)
+            }
+            None => Tag::new(said!(lang, "no vote"), 0, Fill::Dashed),
+        };
+        let actor = &mut scene.actors[node.id.index()];
+        actor.spoken = [actor.spoken.as_str(), &vote.text].join(lang.marks().comma);
+        actor.lines = vec![Line { label: String::new(), tags: vec![vote], bar: None, cut: None }];
+        actor.epoch = Some(names::epoch(words.spec, epoch, lang));
+        // The epoch takes the place of the duty or weight in the circle. Pips already show a small weight.
+        if let Some(votes) = actor.votes.as_ref().filter(|_| !actor.has_pips || duty(words, node).is_some()) {
+            actor.role = Some(actor.role.as_ref().map_or(votes.clone(), |role| format!("{role} · {votes}")));
+        }
+    }
+}

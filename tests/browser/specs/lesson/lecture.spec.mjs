@@ -1,0 +1,33 @@
+// The lecture on Raft elections, given with a clicker in Present mode.
+
+import { expect, test } from "../../support/page.mjs";
+import { node, traceOf } from "../../support/steps.mjs";
+
+const TITLES = [/^The first election/, /^A split vote/, /^Half is not a majority/, /^A leader in the minority/, /^Figure 8/];
+
+for (const [width, height, least] of [[1366, 660, 16], [1024, 768, 16], [1920, 1080, 24]]) {
+  test(`a clicker leads through the lecture, with legible terms, at ${width}x${height}`, { tag: "@full" }, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto("./#scenario=raft/first-election&open=present");
+    for (const title of TITLES) {
+      await expect(page).toHaveTitle(title);
+      await traceOf(page);
+      const steps = await page.locator(".watch-steps i").count();
+      for (let step = 1; step <= steps; step += 1) {
+        await expect(page.locator(".watch-steps .on")).toHaveCount(step);
+        const size = () => page.locator(".node-epoch").first().evaluate((text) => text.getAttribute("font-size") * text.getScreenCTM().a);
+        await expect.poll(size).toBeGreaterThanOrEqual(least);
+        expect(await page.locator(".say").evaluate((say) => say.scrollHeight - say.clientHeight)).toBeLessThan(2);
+        await page.keyboard.press("PageDown");
+      }
+    }
+  });
+}
+
+test("Present mode shows terms and votes in a run without a story", async ({ page }) => {
+  await page.goto("./#scenario=raft/hand-over&t=0&open=present");
+  await expect(node(page, "S2")).toHaveAccessibleName(/no vote$/);
+  await expect(node(page, "S2")).toContainText("term 0");
+  await page.keyboard.press("End");
+  await expect(node(page, "S2")).toHaveAccessibleName(/vote: S\d$/);
+});
