@@ -1,4 +1,4 @@
-//! The request `step`: one press of a presenter's clicker. Every story comes to an end at which it is refused, so
+//! The request `step`: one press of a presenter's clicker. Every run comes to an end at which it is refused, so
 //! that the surrounding page can go on to its next slide.
 
 use crate::host::Host;
@@ -8,11 +8,12 @@ use quorate::session::{Action, Selection, Session};
 /// Wall time for computing in one task, in ms.
 const SLICE_MS: f64 = 8.0;
 
-/// Goes to the next sentence of the story (`by` is 1) or to the previous one (-1), and returns whether there was one.
+/// Goes to the next caption (`by` is 1) or to the previous one (-1), and returns whether there was one.
 /// A question takes a step of its own, which shows the answer. A goal is left, whether it is reached or not, and
-/// the presenter's changes are undone.
+/// the presenter's changes to a story are undone.
 pub(super) async fn step(host: &Host, by: i32) -> bool {
-    if host.read(|session| session.origin().story.is_empty()) {
+    let has_story = host.read(|session| !session.origin().story.is_empty());
+    if !has_story && host.page().asked().is_figure {
         return by > 0 && start(host);
     }
     host.act(Action::Pause);
@@ -25,7 +26,7 @@ pub(super) async fn step(host: &Host, by: i32) -> bool {
     host.act(Action::LeaveGoal);
     catch_up(host).await;
     // A changed run has lost its story.
-    if host.read(Session::is_edited) {
+    if has_story && host.read(Session::is_edited) {
         host.act(Action::Revert);
         catch_up(host).await;
     }
@@ -40,8 +41,7 @@ pub(super) async fn step(host: &Host, by: i32) -> bool {
     has_step
 }
 
-/// Plays a run that has no story, and returns whether it stood still before its end. Such a run is told in hundreds
-/// of sentences, too many to click through.
+/// Plays a figure, which has no captions to step through. Returns whether it was paused before its end.
 fn start(host: &Host) -> bool {
     let waits = host.read(|session| !session.playback().playing && session.frame().at < session.run().end());
     if waits {

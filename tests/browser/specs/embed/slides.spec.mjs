@@ -59,6 +59,24 @@ async function expectUncut(frame) {
   await expect.poll(() => frame.locator(".watch-main").evaluate((main) => main.scrollHeight - main.clientHeight)).toBeLessThan(2);
 }
 
+/**
+ * Steps from one end of a run's narration to the other, and checks that each key press makes one step.
+ * @param {import("@playwright/test").Page} page
+ * @param {number} place
+ * @param {"PageDown" | "PageUp"} key
+ * @returns {Promise<number>} The number of presses.
+ */
+async function stepThrough(page, place, key) {
+  const steps = frameOf(page, place).locator(".watch-steps i");
+  await expect.poll(() => steps.count()).toBeGreaterThan(3);
+  const count = await steps.count();
+  for (let made = 1; made < count; made += 1) {
+    await page.keyboard.press(key);
+    await expect(frameOf(page, place).locator(".watch-steps .on")).toHaveCount(key === "PageDown" ? made + 1 : count - made);
+  }
+  return count - 1;
+}
+
 /** Writes the files that a page on disk needs into `folder/quorate/`. */
 function copyQuorate(folder, names = ["embed.js", "slides.js", "quorate.html"]) {
   mkdirSync(join(folder, "quorate"), { recursive: true });
@@ -126,10 +144,24 @@ test("steps lead through a story, past its question and its goals, and end on bo
   await step(1);
   await expect(frameOf(page).locator("[data-trace]")).toHaveAttribute("data-trace", trace);
   expect(await step(2)).toBe("`by` must be 1 or -1, not 2.");
+});
 
-  await run(page).evaluate((run) => (run.scenario = { version: 1, protocol: "raft", duration: 60_000 }));
-  expect([await step(-1), await step(1), await step(1)], "a run without a story has one step").toEqual([false, true, false]);
-  await isPaused(page).toBe(false);
+test("a clicker steps through a run without a story in both directions, and then reaches the deck", async ({ page, show }) => {
+  const slide = `<section class="present"><quorate-run scenario="raft/forgets-vote"></quorate-run></section>`;
+  await show(`<div class="reveal"><div class="slides" style="height: 640px">${slide}</div></div>`, { script: `${HOME}slides.js` });
+  await traceOf(frameOf(page));
+  await page.evaluate(() => {
+    window.keys = [];
+    document.addEventListener("keydown", ({ key }) => window.keys.push(key));
+  });
+  await expect(node(frameOf(page), "S1")).toHaveAccessibleName(/no vote$/);
+  await stepThrough(page, 0, "PageDown");
+  await expect(sentence(page)).toContainText("The run ends here.");
+  await isPaused(page).toBe(true);
+  await page.keyboard.press("PageDown");
+  await stepThrough(page, 0, "PageUp");
+  await page.keyboard.press("PageUp");
+  await expect.poll(() => page.evaluate(() => window.keys)).toEqual(["PageDown", "PageUp"]);
 });
 
 test("with `keys=host`, a clicker's keys reach the page, and a control keeps its arrows after Tab", async ({ page, show }) => {
@@ -223,18 +255,17 @@ async function present(page, deck) {
   await expect(frameOf(page, 1).locator("html")).toHaveAttribute("data-theme", "dark");
   await expectWithin(run(page, 1).locator("iframe"), page.locator(deck.box));
 
-  // The block's run starts, then the fragment below it appears, and then the slide is left.
-  await press("PageDown");
-  await isPaused(page, 1).toBe(false);
+  // The block's run is narrated, then the fragment below it appears, and then the slide is left.
+  const presses = await stepThrough(page, 1, "PageDown");
   await press("PageDown");
   await expect(page.locator(".fragment.visible, [data-bespoke-marp-fragment=active]")).toHaveCount(1);
   await press("PageDown");
   await expect(title).toHaveText("Questions?");
   await isPaused(page, 1).toBe(true);
-  expect(await run(page, 1).evaluate((run) => run.ended)).toBe(false);
+  expect(await run(page, 1).evaluate((run) => run.ended)).toBe(true);
 
-  // Quick presses are neither lost nor doubled: a slide, its fragment, another slide, and two goals.
-  await press("PageUp", "ArrowLeft", "PageUp", "PageUp", "ArrowLeft");
+  // Quick presses are neither lost nor doubled: a slide, its fragment, its run, another slide, and two goals.
+  await press("PageUp", "ArrowLeft", ...Array(presses).fill("PageUp"), "PageUp", "PageUp", "ArrowLeft");
   await expect(title).toHaveText("One server is in both");
   await expect(sentence(page)).toContainText("Your turn");
 }
