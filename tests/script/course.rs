@@ -7,6 +7,7 @@ use quorate::search::{Finder, Options, Search};
 use quorate::sim::Progress;
 use quorate::tell::Tale;
 use serde::Deserialize;
+use std::collections::BTreeMap;
 
 #[derive(Deserialize)]
 struct Mistake {
@@ -231,32 +232,97 @@ fn a_node_with_one_ticking_timer_is_judged_alike() {
 
 #[test]
 fn a_log_with_pre_votes_is_judged_alike() {
-    let pre_votes = [
-        [
-            r#"if (name === "election") campaign(node);"#,
-            r#"if (name === "election") {
-                 Object.assign(node.state, { leader: null, willing: [node.me] });
-                 node.setTimer("election", 150, 300);
-                 if (node.isQuorum([node.me])) campaign(node);
-                 else node.broadcast({ type: "pre", next: node.disk.term + 1 });
-               }"#,
-        ],
-        [
-            "if (body.term > disk.term) {",
-            r#"const isFree = state.role !== "leader" && !state.leader;
-               if (body.type === "pre") return isFree && node.send(from, { type: "willing", next: body.next });
-               if (body.type === "willing") {
-                 const counts = isFree && body.next === disk.term + 1 && state.willing?.push(from);
-                 if (counts && node.isQuorum(state.willing)) campaign(node);
-                 return show(node);
-               }
-               if (body.term > disk.term) {"#,
-        ],
-    ];
-    let right = changed(&exercise("log").solution(Lang::En), &pre_votes);
+    let right = variant(&exercise("log").solution(Lang::En), &["pre-vote"]);
     assert_eq!(sampled(&right, 0, 0), None);
-    let wrong = changed(&right, &[["if (termAt(node, end) !== disk.term) return;", ""]]);
-    assert!(sampled(&wrong, 0, 0).is_some());
+    assert!(sampled(&variant(&right, &["commits old terms"]), 0, 0).is_some());
+}
+
+/// A script with some of the designs and mistakes in `variants.json`.
+fn variant(scenario: &Scenario, names: &[&str]) -> Scenario {
+    let all: BTreeMap<String, Vec<[String; 2]>> =
+        serde_json::from_str(include_str!("variants.json")).expect("a map");
+    names.iter().fold(scenario.clone(), |scenario, name| changed(&scenario, &all[*name]))
+}
+
+/// A mistake fails without random schedules. `sign` is the violated property, or a part of the failure's text.
+fn assert_caught(solution: &Scenario, design: &[&str], mistake: &str, sign: &str) {
+    let mut test = Test::sample(&variant(&variant(solution, design), &[mistake]), 0, 0);
+    while test.advance() {}
+    let failure = test.report().failure.unwrap_or_else(|| panic!("{design:?}: “{mistake}” passes"));
+    let Failure { property, sentence, document, .. } = failure;
+    assert!(
+        property.as_deref() == Some(sign) || sentence.en.contains(sign),
+        "{design:?}, {mistake}: {}",
+        sentence.en
+    );
+    from_json(&document).expect("a document");
+}
+
+const LOG_DESIGNS: [&[&str]; 5] = [
+    &["batch 64"],
+    &["polls", "batch 500"],
+    &["counts ticks", "batch 1"],
+    &["pre-vote"],
+    &["no no-op", "batch Infinity"],
+];
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn correct_logs_pass_in_every_design() {
+    for design in LOG_DESIGNS {
+        let right = variant(&exercise("log").solution(Lang::En), design);
+        for seed in 0..2 {
+            assert_eq!(sampled(&right, seed, 16), None, "{design:?}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn wrong_logs_fail_in_every_design() {
+    let solution = exercise("log").solution(Lang::En);
+    for design in LOG_DESIGNS {
+        assert_caught(&solution, design, "needs term and length", "even if that log is shorter");
+        assert_caught(&solution, design, "steps down without a timer", "must restart its election timer");
+        assert_caught(&solution, design, "ignores empty appends", "including the last one");
+        assert_caught(&solution, design, "redirects logged writes", "linearizable");
+        assert_caught(&solution, design, "commits old terms", "leader-completeness");
+    }
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn a_second_vote_is_found_in_every_design() {
+    let solution = exercise("election").solution(Lang::En);
+    for design in [["polls"], ["counts ticks"], ["pre-vote"]] {
+        assert_eq!(sampled(&variant(&solution, &design), 0, 16), None, "{design:?}");
+        assert_caught(&solution, &design, "forgets its vote in a crash", "election-safety");
+        assert_caught(&solution, &design, "forgets its vote at a heartbeat", "election-safety");
+    }
+}
+
+fn paxos() -> Scenario {
+    Scenario::of_script(include_str!("other-paxos.js")).expect("a scenario")
+}
+
+#[test]
+fn a_promise_counts_only_in_its_own_round() {
+    assert_eq!(sampled(&paxos(), 0, 16), None);
+    assert_caught(&paxos(), &[], "counts an old promise", "agreement");
+    assert_caught(&paxos(), &[], "keeps old promises", "agreement");
+}
+
+#[test]
+fn replies_must_match_the_decision() {
+    assert_caught(&paxos(), &[], "acknowledges every write", "acknowledged the write of “b”");
+    assert_caught(&paxos(), &[], "rejects every write", "rejected the write of “a”");
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn a_flood_is_shown_only_if_nothing_else_fails() {
+    assert_caught(&paxos(), &[], "floods", "too many messages");
+    assert_caught(&paxos(), &["floods"], "counts an old promise", "agreement");
 }
 
 #[test]
@@ -307,7 +373,8 @@ fn a_forgotten_vote_is_told_step_by_step_and_the_solution_mends_its_run() {
     let (_, run) = failure(&changed(&solution, &[["disk.votedFor", "state.votedFor"]]), "forgetful");
     let told = sentences(&run);
     let count = |part| told.iter().filter(|sentence| sentence.contains(part)).count();
-    assert_eq!([" sends “vote", " crashes", "becomes the leader"].map(count), [2, 1, 2], "{told:#?}");
+    let parts = [" sends “vote", " crashes", "although it voted for", "becomes the leader"];
+    assert_eq!(parts.map(count), [1, 1, 1, 2], "{told:#?}");
     let ended = super::node::finished(&run);
     let leaders = run.nodes().filter(|node| ended.inspect_last(*node).is_some_and(|seen| seen.leads));
     assert_eq!(leaders.count(), 2, "the last picture has both");

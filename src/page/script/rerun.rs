@@ -3,7 +3,7 @@
 use super::words;
 use crate::host::Host;
 use crate::words::say;
-use quorate::course::{account, wrong_refusal};
+use quorate::course::{account, wrong_refusal, wrong_reply};
 use quorate::model::Lang;
 use quorate::scenario::{Claim, Scenario, What, Words};
 use quorate::script::is_undecided;
@@ -17,6 +17,8 @@ use std::rc::{Rc, Weak};
 enum Cause {
     /// A read or a write of an exercise was refused.
     Refusal,
+    /// A reply contradicted the decision.
+    Reply,
     /// The claim with this index was the first to be false.
     Claim(usize),
 }
@@ -47,12 +49,15 @@ pub(super) fn verdict(
     if let Some(property) = failed.claims.iter().find_map(violated) {
         return Some((say(words::PROPERTY_HOLDS, lang, &[("name", property.name.get(lang))]), "good"));
     }
-    if let Some((why, _)) = check.and_then(|_| wrong_refusal(failed, run)) {
+    if let Some((why, _)) =
+        check.and_then(|_| wrong_reply(failed, run).or_else(|| wrong_refusal(failed, run)))
+    {
         return Some(fails(why));
     }
     let unmet = match cause(host, failed, check.is_some())? {
         // The run ends with the refusal, too soon for its claims.
         Cause::Refusal => return Some((words::NONE_REFUSED.get(lang).to_owned(), "good")),
+        Cause::Reply => return Some((words::REPLIES_MATCH.get(lang).to_owned(), "good")),
         Cause::Claim(index) => index,
     };
     // Other code has other numbers for its roles. A claim about one that it lacks is left out.
@@ -74,6 +79,8 @@ fn cause(host: &Host, failed: &Rc<Scenario>, is_exercise: bool) -> Option<Cause>
         while run.advance(u32::MAX) == Progress::Running {}
         let cause = if is_exercise && wrong_refusal(failed, &*run).is_some() {
             Some(Cause::Refusal)
+        } else if wrong_reply(failed, &*run).is_some() {
+            Some(Cause::Reply)
         } else {
             failed.claims.iter().position(|claim| !claim.check(&*run).ok).map(Cause::Claim)
         };

@@ -31,6 +31,10 @@ crate::words::words! {
     REPLACED: "Replaced on {when}";
     HAS_PASSED: "Passing version";
     NOT_STORED: "Your code could not be saved because browser storage is full or disabled. Save it as a file instead.";
+    NEEDS_NAME: "The code is read-only until you enter your name.";
+    FILE_NEEDS_NAME: "Enter your name first, then open the file again.";
+    NOT_YOURS: "This code belongs to {student}. Changes are not saved.";
+    ENTER_NAME: "Enter your name";
     TEST: "Test";
     TEST_HELP: "Press Ctrl+Enter in the editor to run the test";
     RESULT: "Test result";
@@ -46,6 +50,7 @@ crate::words::words! {
     STILL_FAILS: "The same run still fails. {why}";
     PROPERTY_HOLDS: "“{name}” now holds in the run that previously failed.";
     NONE_REFUSED: "Reads and writes are no longer rejected in the run that previously failed.";
+    REPLIES_MATCH: "No reply contradicts a decision in the run that previously failed.";
     CLAIM_HOLDS: "This claim now holds in the run that previously failed: {claim}";
     PASSED: "passed";
     FAILED: "failed";

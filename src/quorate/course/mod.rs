@@ -14,25 +14,22 @@
 crate::model::translations!(crate::course);
 
 mod account;
+mod phases;
+mod replies;
 mod report;
 mod suite;
 mod test;
 mod trial;
 
-pub use crate::scenario::exercises::{EXERCISES, Exercise};
+pub use crate::scenario::exercises::{EXERCISES, Exercise, exercise_of};
 pub use account::{account, wrong_refusal};
+pub use replies::wrong_reply;
 pub use report::{Check, Failure, TestReport};
 pub use test::Test;
 
 use crate::model::Lang;
+use crate::scenario::exercises::named_in;
 use crate::scenario::{Refusal, Scenario, exercises};
-
-/// The exercise that a source names in a line such as `// exercise: election`.
-#[must_use]
-pub fn exercise_of(source: &str) -> Option<&'static Exercise> {
-    let id = named_in(source)?;
-    EXERCISES.iter().find(|exercise| exercise.id.eq_ignore_ascii_case(id))
-}
 
 /// The scenario for a file of code: that of its exercise, if it names one.
 ///
@@ -43,15 +40,6 @@ pub fn scenario_of(source: &str, lang: Lang) -> Result<Scenario, Refusal> {
         Some(exercise) => exercise.skeleton(lang).with_script(source),
         None => Scenario::of_script(source),
     }
-}
-
-/// The name in such a line, which may be that of no exercise.
-fn named_in(source: &str) -> Option<&str> {
-    let mut comments = source.lines().filter_map(|line| line.trim_start().strip_prefix("//"));
-    comments.find_map(|comment| {
-        let (key, name) = comment.split_once(':')?;
-        key.trim().eq_ignore_ascii_case("exercise").then(|| name.trim())
-    })
 }
 
 /// A small script that works, for free play.

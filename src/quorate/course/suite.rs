@@ -1,11 +1,13 @@
 //! The scenarios with which a script is tested.
 
+use super::phases::{Fields, Phase, Phases};
 use super::{EXERCISES, named_in};
-use crate::model::{Lang, Quote, Spec, Time};
+use crate::model::{Lang, Manner, NodeSet, Quote, Spec, Time};
 use crate::scenario::exercises::scripted;
-use crate::scenario::{INTERVENTIONS_MAX, Scenario, What, Words, words};
+use crate::scenario::{FAULTS_MAX, FaultEntry, INTERVENTIONS_MAX, Scenario, What, Words, words};
+use crate::sim::{Fault, FaultKind, Intervention};
 use serde::Deserialize;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 /// The suite of each exercise.
 const SUITES: [(&str, &str); 5] = [
@@ -20,30 +22,53 @@ const SCHEDULES_FREE: u32 = 300;
 /// The most timers of a node that one timeout of a suite runs out.
 const TIMERS_MAX: usize = 24;
 /// How far a clock jumps before a timeout, in ms: beyond any deadline that an exercise allows.
-const JUMP_MS: u64 = 2_000;
+const JUMP_MS: i32 = 2_000;
 
-type Fields = Map<String, Value>;
-
-/// A suite as its file has it. Its scenarios are documents without a script, in which a `timeout` names no timer,
-/// and may come so many `times`, `every` so many ms.
+/// A suite as its file has it.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Written {
-    /// The exercise whose directed schedules apply too, as its solution is given code in this one.
+    /// The exercise whose directed schedules and inherited checks apply too, as its solution is given code in this one.
     builds_on: Option<String>,
-    checks: Vec<Fields>,
+    checks: Vec<Schedule>,
     #[serde(default)]
-    directed: Vec<Fields>,
+    directed: Vec<Schedule>,
     around: Vec<Fields>,
     schedules: u32,
+}
+
+/// A check or a directed schedule as its file has it.
+#[derive(Clone, Default, Deserialize)]
+#[serde(default)]
+struct Schedule {
+    inherited: bool,
+    ends_with: Option<Ending>,
+    phases: Vec<Phase>,
+    /// The schedule is run once with each of these numbers as its clients' `limit`.
+    backlogs: Vec<u32>,
+    /// A document without a script, in which a `timeout` names no timer.
+    #[serde(flatten)]
+    fields: Fields,
+}
+
+/// A requirement on the end of a run that no fixed claim can express.
+#[derive(Clone, Copy, PartialEq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Ending {
+    /// Exactly one node leads. The claims only approximate this, for the document of a failure.
+    OneLeader,
+    /// Every node has committed all entries that were committed by the last reply, including any no-op entries.
+    AllCommitted,
 }
 
 impl Written {
     fn named(name: &str) -> Option<Self> {
         let (_, text) = SUITES.iter().find(|(id, _)| id.eq_ignore_ascii_case(name))?;
         let mut suite: Self = serde_json::from_str(text).expect("a suite is valid JSON");
-        let earlier = suite.builds_on.as_deref().and_then(Self::named);
-        suite.directed.extend(earlier.into_iter().flat_map(|earlier| earlier.directed));
+        if let Some(earlier) = suite.builds_on.as_deref().and_then(Self::named) {
+            suite.checks.extend(earlier.checks.into_iter().filter(|check| check.inherited));
+            suite.directed.extend(earlier.directed);
+        }
         Some(suite)
     }
 }
@@ -51,29 +76,43 @@ impl Written {
 #[derive(Default)]
 pub(super) struct Suite {
     pub checks: Vec<Requirement>,
-    /// The first schedules of the search: interleavings that random ones rarely meet. Their timers run out only by hand.
+    /// The first schedules of the search: interleavings that random ones rarely meet.
     pub directed: Vec<Requirement>,
     /// The scenarios around which the search draws its other schedules, in turn.
     pub around: Vec<Scenario>,
     /// The number of schedules that are drawn.
     pub schedules: u32,
     pub is_exercise: bool,
+    /// Whether the script may ignore a timer that fires early, so that schedules are also run [`with_jumps`].
+    pub reads_clock: bool,
 }
 
 /// A scenario whose claims must hold. Its title says what it requires, and its text what is wrong if a claim is false.
 #[derive(Clone)]
 pub(super) struct Requirement {
     pub scenario: Scenario,
-    /// Whether it is judged by the leaders at its end instead. Claims count changes of role, so they can only come close
-    /// to that, for the document of a failure.
-    pub ends_with_one_leader: bool,
-    /// If S1 commits after this time, it is run once more, with S1 cut off at that moment.
-    pub cut_off_at_commit_after: Option<Time>,
+    pub ends_with: Option<Ending>,
+    /// The schedule of which the scenario is the known part.
+    pub phases: Option<Phases>,
+    /// The number of writes that pile up. No task requires a solution to handle so many within the limits of a run.
+    pub backlog: Option<u32>,
+    has_jumps: bool,
 }
 
 impl From<Scenario> for Requirement {
     fn from(scenario: Scenario) -> Self {
-        Self { scenario, ends_with_one_leader: false, cut_off_at_commit_after: None }
+        Self { scenario, ends_with: None, phases: None, backlog: None, has_jumps: false }
+    }
+}
+
+impl Requirement {
+    /// Updates the scenario from the phases. It keeps its title and seed.
+    pub fn rebuild(&mut self) {
+        let Some(phases) = &self.phases else { return };
+        let mut next = read(phases.document(), &self.scenario).expect("a suite has valid phases");
+        (next.title, next.seed) = (self.scenario.title.clone(), self.scenario.seed);
+        next.clients.iter_mut().for_each(|client| client.limit = self.backlog.or(client.limit));
+        self.scenario = if self.has_jumps { with_jumps(next) } else { next };
     }
 }
 
@@ -82,37 +121,39 @@ impl Suite {
     pub fn of(scenario: &Scenario) -> Result<Self, Words> {
         let source = scenario.script().unwrap_or_default();
         let Some(name) = named_in(source) else { return Ok(Self::free(scenario)) };
-        let Written { checks, mut directed, around, schedules, .. } =
+        let Written { checks, directed, around, schedules, .. } =
             Written::named(name).ok_or_else(|| unknown(name))?;
-        // A script that looks at its clock may ignore a timer that runs out early.
-        if reads_clock(source) {
-            directed.extend(directed.clone().into_iter().map(with_jumps));
-        }
-        let read = |mut fields: Fields| {
-            let ends_with_one_leader = fields.remove("ends_with_one_leader").is_some_and(|flag| flag == true);
-            let cut_off_at_commit_after =
-                fields.remove("cut_off_at_commit_after").and_then(|ms| ms.as_u64()).map(Time::ms);
-            name_timers(&mut fields, scenario.spec());
-            let scenario =
-                scripted(fields, source).map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
-            Ok::<_, Words>(Requirement { scenario, ends_with_one_leader, cut_off_at_commit_after })
+        let requirement = |Schedule { fields, phases, ends_with, .. }| {
+            let phases = Phases::new(fields, phases);
+            let plain = Requirement::from(read(phases.document(), scenario)?);
+            Ok::<_, Words>(Requirement { ends_with, phases: Some(phases), ..plain })
         };
-        let by_hand = |mut fields: Fields| {
-            fields.insert("timers".into(), "by-hand".into());
-            fields.entry("network").or_insert_with(|| json!({ "delay": 10 }));
-            fields.entry("clients").or_insert_with(|| json!([]));
-            read(fields)
-        };
-        Ok(Self {
-            checks: checks.into_iter().map(read).collect::<Result<_, _>>()?,
-            directed: directed.into_iter().map(by_hand).collect::<Result<_, _>>()?,
-            around: around
-                .into_iter()
-                .map(|fields| read(fields).map(|it| it.scenario))
-                .collect::<Result<_, _>>()?,
+        let mut suite = Self {
+            checks: checks.into_iter().map(requirement).collect::<Result<_, _>>()?,
+            directed: Vec::new(),
+            around: around.into_iter().map(|fields| read(fields, scenario)).collect::<Result<_, _>>()?,
             schedules,
             is_exercise: true,
-        })
+            reads_clock: reads_clock(source),
+        };
+        for mut schedule in directed {
+            schedule.fields.entry("timers").or_insert_with(|| json!("by-hand"));
+            schedule.fields.entry("network").or_insert_with(|| json!({ "delay": 10 }));
+            schedule.fields.entry("clients").or_insert_with(|| json!([]));
+            let (backlogs, plain) = (schedule.backlogs.clone(), requirement(schedule)?);
+            if backlogs.is_empty() {
+                suite.directed.push(plain.clone());
+            }
+            let sized = |size| Requirement { backlog: Some(size), ..plain.clone() };
+            suite.directed.extend(backlogs.into_iter().map(sized));
+            if suite.reads_clock && plain.scenario.timers_by_hand {
+                let scenario = with_jumps(plain.scenario);
+                suite.directed.push(Requirement { scenario, has_jumps: true, ..plain });
+            }
+        }
+        // Costly runs come last, so that an earlier violation can cut them short.
+        suite.directed.sort_by_key(|schedule| schedule.backlog);
+        Ok(suite)
     }
 
     /// The scenario itself, and a search around it.
@@ -129,11 +170,18 @@ impl Suite {
     }
 }
 
+/// Reads a document of a suite, with the script of another scenario.
+fn read(mut fields: Fields, tested: &Scenario) -> Result<Scenario, Words> {
+    name_timers(&mut fields, tested.spec());
+    scripted(fields, tested.script().unwrap_or_default())
+        .map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))
+}
+
 /// Replaces each `timeout` by one for every timer of the script. Only those that are running have an effect, so a follower
 /// stands and a leader sends its heartbeat, whatever their timers are called.
 fn name_timers(fields: &mut Fields, spec: &Spec) {
     let Some(Value::Array(hands)) = fields.get_mut("by_hand") else { return };
-    let single = Vec::from_iter(hands.drain(..).flat_map(repeated));
+    let single = std::mem::take(hands);
     let timers = TIMERS_MAX.min(INTERVENTIONS_MAX / single.len().max(1));
     for mut hand in single {
         if hand.get("timeout").is_none() {
@@ -147,33 +195,27 @@ fn name_timers(fields: &mut Fields, spec: &Spec) {
     }
 }
 
-/// Each of the times at which a hand comes.
-fn repeated(mut hand: Value) -> impl Iterator<Item = Value> {
-    let mut take = |name| hand.as_object_mut()?.remove(name)?.as_u64();
-    let (at, every, times) =
-        (take("at").unwrap_or(0), take("every").unwrap_or(0), take("times").unwrap_or(1));
-    (0..times).map(move |time| {
-        hand["at"] = (at + time * every).into();
-        hand.clone()
-    })
-}
-
 /// Whether the word `now` stands in the code, outside a comment at the end of a line.
 fn reads_clock(source: &str) -> bool {
     let code = source.lines().map(|line| line.split("//").next().unwrap_or_default());
     code.flat_map(|line| line.split(|c: char| !c.is_alphanumeric())).any(|word| word == "now")
 }
 
-/// A directed schedule in which a node's clock jumps ahead before each of its timeouts.
-fn with_jumps(mut fields: Fields) -> Fields {
-    let hands = fields.get("by_hand").and_then(Value::as_array).cloned().unwrap_or_default();
-    let jumps = hands.into_iter().flat_map(repeated).filter_map(|hand| {
-        Some(json!({ "jump": { "nodes": [hand.get("timeout")?], "by": JUMP_MS }, "from": hand["at"].as_f64()? - 0.5 }))
-    });
-    if let Value::Array(faults) = fields.entry("faults").or_insert_with(|| json!([])) {
-        faults.extend(jumps);
+/// Makes a node's clock jump ahead just before each of its manual timeouts.
+pub(super) fn with_jumps(mut scenario: Scenario) -> Scenario {
+    let mut jumps = Vec::new();
+    for hand in &scenario.interventions {
+        if let Intervention::Timeout { node, at, .. } = *hand {
+            let kind = FaultKind::Jump { nodes: NodeSet::only(node), by_ms: JUMP_MS };
+            jumps.push(Fault { kind, from: Time(at.0.saturating_sub(500)), until: None });
+        }
     }
-    fields
+    jumps.dedup();
+    jumps.truncate(FAULTS_MAX.saturating_sub(scenario.faults.len()));
+    scenario.edit_faults(|faults| {
+        faults.extend(jumps.into_iter().map(|jump| FaultEntry::new(jump, Manner::Plain)))
+    });
+    scenario
 }
 
 fn unknown(name: &str) -> Words {

@@ -1,6 +1,6 @@
 //! The test of a script, in slices: its scenarios, a search, and the shrinking of a failure.
 
-use super::suite::{Requirement, Suite};
+use super::suite::{Requirement, Suite, with_jumps};
 use super::trial::{SLICE, STEPS_MAX, Trial, Verdict};
 use super::{Check, Failure, TestReport};
 use crate::model::{Span, Time, Violation};
@@ -9,10 +9,14 @@ use crate::script::sandbox;
 use crate::search::{Found, Schedules, Shrinker, postponed};
 use crate::sim::{Intervention, Progress, Which};
 
-/// The number of schedules that are still tried after a failure, as they may show a shorter one.
+/// The number of random schedules that are still tried after a failure, as they may show a shorter one.
 const SCHEDULES_AFTER: u32 = 48;
 /// The most simplifications that are tried.
 const TRIES_MAX: u32 = 150;
+/// The most bytes that nodes send in all of these tries together. Only a run with a large backlog reaches this limit.
+const TRIED_BYTES_MAX: u64 = 12 << 20;
+/// The most events in a run once another run has been flooded.
+const EVENTS_AFTER_FLOOD: u32 = 1_000;
 /// A missed deadline may be bad luck, such as several split votes in a row. Its check is then run with other seeds, until
 /// it has passed or failed this many times.
 const RUNS_TO_DECIDE: u64 = 3;
@@ -28,8 +32,12 @@ pub struct Test {
     limit: u32,
     /// The violation with the fewest events so far.
     shortest: Option<Box<Found>>,
+    /// The number of simplifications of that run that are tried.
+    tries: u32,
     /// The first failure that is no violation. A violation is shown rather than this.
     unmet: Option<Failure>,
+    /// The first run with too many events. Any other failure is shown rather than this.
+    flood: Option<Failure>,
     /// The runs of the present check, once it has missed a deadline.
     retrial: Option<Retrial>,
     /// What is added to every seed.
@@ -83,7 +91,9 @@ impl Test {
             stage: Stage::Done,
             schedules: Vec::new(),
             shortest: None,
+            tries: TRIES_MAX,
             unmet: None,
+            flood: None,
             retrial: None,
             seed: u64::from(seed) << 32,
             steps: 0,
@@ -94,6 +104,9 @@ impl Test {
 
     /// Does a slice of the work. Returns whether there is more.
     pub fn advance(&mut self) -> bool {
+        if matches!(self.stage, Stage::Done) {
+            return false;
+        }
         let (before, is_exhausted) = (sandbox::steps(), self.steps > STEPS_MAX);
         if is_exhausted && let Some(found) = self.shortest.take() {
             self.report.failure = Some(Failure::of_violation(&found.scenario, &found.violation));
@@ -102,6 +115,16 @@ impl Test {
         match &mut self.stage {
             Stage::Running(place, trial) => {
                 let verdict = if is_exhausted { Some(trial.exhausted()) } else { trial.advance() };
+                if let Some(Verdict::Violated(found)) = &verdict
+                    && self.shortest.as_ref().is_none_or(|it| found.violation.event < it.violation.event)
+                {
+                    self.tries = TRIES_MAX.min((TRIED_BYTES_MAX / trial.bytes().max(1)) as u32);
+                }
+                // The search has no use for a run that is longer than its shortest violation.
+                let shortest = self.shortest.as_ref().filter(|_| *place == self.suite.checks.len());
+                let is_useless = shortest.is_some_and(|found| trial.events() > found.violation.event)
+                    || self.flood.is_some() && trial.events() > EVENTS_AFTER_FLOOD;
+                let verdict = verdict.or(is_useless.then_some(Verdict::Abandoned));
                 if let (place, Some(verdict)) = (*place, verdict) {
                     self.stage = match self.over_seeds(place, verdict) {
                         Some(verdict) => {
@@ -113,18 +136,23 @@ impl Test {
                 }
             }
             Stage::Shrinking(shrinker) => {
-                if shrinker.advance(SLICE) || shrinker.tries() > TRIES_MAX {
-                    let shrunk = shrinker.shrunk().map(|small| (small.scenario, small.violation));
-                    let failed =
-                        shrunk.or(self.shortest.take().map(|found| (found.scenario, found.violation)));
-                    self.report.failure = failed.map(|(run, violation)| with_lead_in(&run, &violation));
+                if shrinker.advance(SLICE) || shrinker.tries() > self.tries {
+                    let found = self.shortest.take();
+                    self.report.failure = match shrinker.shrunk() {
+                        Some(small) => Some(with_lead_in(&small.scenario, &small.violation)),
+                        None => found.map(|found| Failure::of_violation(&found.scenario, &found.violation)),
+                    };
                     self.stage = Stage::Done;
                 }
             }
             Stage::Done => {}
         }
         self.steps += sandbox::steps() - before;
-        !matches!(self.stage, Stage::Done)
+        let is_done = matches!(self.stage, Stage::Done);
+        if let Some(failure) = self.report.failure.as_mut().filter(|_| is_done && !is_exhausted) {
+            failure.diagnose();
+        }
+        !is_done
     }
 
     /// The progress so far, or the result.
@@ -163,7 +191,8 @@ impl Test {
         self.report.tried += u32::from(is_search);
         let TestReport { checks, tried, total, failure: shown, .. } = &mut self.report;
         match verdict {
-            Verdict::Passed => {
+            Verdict::Abandoned if !is_search => return,
+            Verdict::Passed | Verdict::Abandoned => {
                 if !is_search || tried == total {
                     checks[place].passed.get_or_insert(true);
                 }
@@ -174,17 +203,18 @@ impl Test {
                     self.shortest.take().into_iter().chain([found]).min_by_key(|it| it.violation.event);
             }
             Verdict::Unmet(failure) | Verdict::Late(failure) => _ = self.unmet.get_or_insert(failure),
+            Verdict::Flooded(failure) => _ = self.flood.get_or_insert(failure),
             Verdict::Fatal(failure) if failure.is_undecided => {
                 // What has failed before the clock's stop is decided.
                 let violated =
                     self.shortest.take().map(|it| Failure::of_violation(&it.scenario, &it.violation));
-                *shown = violated.or(self.unmet.take()).or(Some(failure));
+                *shown = violated.or(self.unmet.take()).or(self.flood.take()).or(Some(failure));
                 return;
             }
             Verdict::Fatal(failure) => *shown = Some(failure),
         }
         checks[place].passed = Some(false);
-        self.limit = self.limit.min(*tried + SCHEDULES_AFTER);
+        self.limit = self.limit.min((*tried).max(self.suite.directed.len() as u32) + SCHEDULES_AFTER);
     }
 
     fn stage_after(&mut self, place: usize) -> Stage {
@@ -201,7 +231,7 @@ impl Test {
         if let Some(found) = &self.shortest {
             return Stage::Shrinking(Box::new(Shrinker::new(found)));
         }
-        self.report.failure = self.unmet.take();
+        self.report.failure = self.unmet.take().or(self.flood.take());
         Stage::Done
     }
 
@@ -210,11 +240,14 @@ impl Test {
         let Some(tried) = (self.report.tried as usize).checked_sub(directed.len()) else {
             let mut next = directed[self.report.tried as usize].clone();
             next.scenario.title = search_name();
+            next.scenario.seed += self.seed;
             return next;
         };
         self.schedules
             .extend(around.get(tried).map(|scenario| Schedules::new(scenario, self.seed + tried as u64)));
         let schedule = self.schedules[tried % around.len()].brief((tried / around.len()) as u64);
+        let has_jumps = self.suite.reads_clock && !tried.is_multiple_of(3);
+        let schedule = if has_jumps { with_jumps(schedule) } else { schedule };
         Scenario { title: search_name(), ..schedule }.into()
     }
 }

@@ -1,16 +1,18 @@
 //! One run of a test, and its verdict.
 
-use super::suite::Requirement;
-use super::{Failure, account};
-use crate::model::{Manner, NodeId, NodeSet, Span, Time};
-use crate::scenario::{Census, FaultEntry, Kept, Scenario, What, words};
+use super::suite::{Ending, Requirement};
+use super::{Failure, account, wrong_reply};
+use crate::model::Time;
+use crate::scenario::{Census, Kept, What, words};
 use crate::search::Found;
-use crate::sim::{Cluster, Fault, FaultKind, Kind, Progress, Record};
+use crate::sim::{Cluster, Kind, Progress};
 
 /// The work of a slice, in the unit of [`Cluster::advance`].
 pub(super) const SLICE: u32 = 1_024;
 /// The most events in a run of an exercise.
 const EVENTS_MAX: u32 = 20_000;
+/// The most bytes that nodes send in a run with a backlog.
+const BACKLOG_BYTES_MAX: u64 = 32 << 20;
 /// The most steps of a script in a whole test.
 pub(super) const STEPS_MAX: u64 = 1_000_000_000;
 
@@ -21,44 +23,70 @@ pub(super) enum Verdict {
     Unmet(Failure),
     /// A deadline of an exercise is missed, which may not happen with another seed.
     Late(Failure),
-    /// A node has stopped, or floods the run. The test ends, as each further run could take as long as the limits allow.
+    /// The run has too many events. That is often a symptom of a mistake that another run shows better.
+    Flooded(Failure),
+    /// The run was stopped before it could pass or fail.
+    Abandoned,
+    /// A node has stopped. The test ends, as each further run could take as long as the limits allow.
     Fatal(Failure),
 }
 
 pub(super) struct Trial {
-    scenario: Scenario,
+    required: Requirement,
     run: Box<dyn Cluster>,
     is_exercise: bool,
-    ends_with_one_leader: bool,
-    cut_off_at_commit_after: Option<Time>,
 }
 
 impl Trial {
-    pub fn new(requirement: Requirement, is_exercise: bool) -> Self {
-        let Requirement { scenario, ends_with_one_leader, cut_off_at_commit_after } = requirement;
-        Self { run: scenario.run(), scenario, is_exercise, ends_with_one_leader, cut_off_at_commit_after }
+    pub fn new(required: Requirement, is_exercise: bool) -> Self {
+        Self { run: required.scenario.run(), required, is_exercise }
+    }
+
+    pub fn events(&self) -> u32 {
+        self.run.trace().events()
+    }
+
+    /// The total size of the messages so far, in bytes.
+    pub fn bytes(&self) -> u64 {
+        self.run.trace().bulk()
     }
 
     /// Computes a slice of the run. Returns the verdict once there is one.
     pub fn advance(&mut self) -> Option<Verdict> {
+        let seen = self.run.trace().records().len();
         let progress = self.run.advance(SLICE);
+        let has_backlog = self.required.backlog.is_some();
         if let Some(violation) = self.run.violations().first().cloned() {
             if crate::script::defect(&*self.run).is_some_and(|(_, defect)| *defect == violation) {
-                return Some(Verdict::Fatal(Failure::of_violation(&self.scenario, &violation)));
+                // A backlog can exceed the size of a message, or the work of a step.
+                if has_backlog && !crate::script::is_undecided(&violation.witness) {
+                    return Some(Verdict::Abandoned);
+                }
+                return Some(Verdict::Fatal(Failure::of_violation(&self.required.scenario, &violation)));
             }
             return Some(Verdict::Violated(Box::new(Found {
                 schedule: 0,
-                scenario: self.scenario.clone(),
+                scenario: self.required.scenario.clone(),
                 violation,
             })));
         }
-        match progress {
-            Progress::Done if self.cut_off_at_commit_after.is_some() => self.cut_off_at_commit(),
-            Progress::Done if self.ends_with_one_leader => Some(self.count_leaders()),
-            Progress::Done => Some(self.refusal().or_else(|| self.false_claim()).unwrap_or(Verdict::Passed)),
-            Progress::Running if !self.is_exercise || self.run.trace().events() <= EVENTS_MAX => None,
-            Progress::Running | Progress::TooLong => Some(Verdict::Fatal(self.flood())),
+        if let Some(phases) = self.required.phases.as_mut().filter(|phases| phases.is_waiting()) {
+            let event = phases.event(&*self.run, seen);
+            if event.is_some() || progress == Progress::Done && phases.has_claims() {
+                phases.end(event);
+                self.required.rebuild();
+                self.run = self.required.scenario.run();
+                return None;
+            }
         }
+        if progress == Progress::Done {
+            return Some(self.judge());
+        }
+        let is_flooded = progress == Progress::TooLong || self.is_exercise && self.events() > EVENTS_MAX;
+        if has_backlog && (is_flooded || self.bytes() > BACKLOG_BYTES_MAX) {
+            return Some(Verdict::Abandoned);
+        }
+        is_flooded.then(|| Verdict::Flooded(self.flood()))
     }
 
     /// Computes the whole run, and returns its violation.
@@ -67,16 +95,29 @@ impl Trial {
         if let Verdict::Violated(found) = verdict { Some(found) } else { None }
     }
 
-    /// Begins anew, with S1 cut off as soon as it has committed. No fixed time would fit every design.
-    fn cut_off_at_commit(&mut self) -> Option<Verdict> {
-        let (after, leader) = (self.cut_off_at_commit_after.take()?, NodeId(0));
-        let is_late = |(_, commit): &(usize, &Record)| commit.node == leader && commit.at() > after;
-        let from = self.run.trace().of_kind(Kind::Decide).find(is_late)?.1.at() + Span(1);
-        let kind = FaultKind::Partition { groups: vec![NodeSet::only(leader)] };
-        let fault = FaultEntry::new(Fault { kind, from, until: None }, Manner::Plain);
-        self.scenario.edit_faults(|faults| faults.push(fault));
-        self.run = self.scenario.run();
-        None
+    /// The verdict on a finished run without a violation.
+    fn judge(&mut self) -> Verdict {
+        match self.required.ends_with {
+            Some(Ending::OneLeader) => return self.count_leaders(),
+            Some(Ending::AllCommitted) => self.claim_all_commits(),
+            None => {}
+        }
+        if let Some((why, at)) = wrong_reply(&self.required.scenario, &*self.run) {
+            return Verdict::Unmet(Failure::of_check(&self.required.scenario, why, at));
+        }
+        self.refusal().or_else(|| self.false_claim()).unwrap_or(Verdict::Passed)
+    }
+
+    /// Raises the claimed number of commits to the highest commit index at the time of the last reply.
+    fn claim_all_commits(&mut self) {
+        let replied = self.run.history().operations().iter().filter_map(|it| Some(it.returned?.0)).max();
+        let commits = self.run.trace().of_kind(Kind::Decide).filter(|(_, it)| Some(it.at()) <= replied);
+        let highest = commits.filter_map(|(_, it)| it.decides()).map(|(slot, _)| slot.0).max().unwrap_or(0);
+        for claim in &mut self.required.scenario.claims {
+            if matches!(claim.what, What::Decided { .. }) {
+                claim.at_least = claim.at_least.max(highest);
+            }
+        }
     }
 
     /// The verdict on nodes that have used up the steps of a whole test in this run.
@@ -86,7 +127,7 @@ impl Trial {
              for a long loop that runs often.",
             millions = STEPS_MAX / 1_000_000
         );
-        Verdict::Fatal(Failure::of_check(&self.scenario, why, self.run.computed()))
+        Verdict::Fatal(Failure::of_check(&self.required.scenario, why, self.run.computed()))
     }
 
     fn flood(&self) -> Failure {
@@ -97,25 +138,32 @@ impl Trial {
             events,
             ms
         );
-        Failure::of_check(&self.scenario, why, at)
+        Failure::of_check(&self.required.scenario, why, at)
     }
 
     fn count_leaders(&self) -> Verdict {
         let run = &*self.run;
         // A script may give its leader any role name, so this asks the nodes.
-        if self.scenario.nodes().filter_map(|node| run.inspect_last(node)).filter(|seen| seen.leads).count()
+        if self
+            .required
+            .scenario
+            .nodes()
+            .filter_map(|node| run.inspect_last(node))
+            .filter(|seen| seen.leads)
+            .count()
             == 1
         {
             return Verdict::Passed;
         }
-        let why = account::joined(&[self.scenario.text.clone(), account::roles(run)]);
-        Verdict::Late(Failure::of_check(&self.scenario, why, run.end()))
+        let why = account::joined(&[self.required.scenario.text.clone(), account::roles(run)]);
+        Verdict::Late(Failure::of_check(&self.required.scenario, why, run.end()))
     }
 
     fn refusal(&self) -> Option<Verdict> {
-        let (why, at) = account::wrong_refusal(&self.scenario, &*self.run).filter(|_| self.is_exercise)?;
+        let (why, at) =
+            account::wrong_refusal(&self.required.scenario, &*self.run).filter(|_| self.is_exercise)?;
         // The failure ends here, and must still say that answers are required.
-        let mut scenario = self.scenario.clone();
+        let mut scenario = self.required.scenario.clone();
         let claim = scenario.claims.iter_mut().find(|claim| matches!(claim.what, What::Answered { .. }))?;
         claim.from = claim.from.min(at);
         Some(Verdict::Unmet(Failure::of_check(&scenario, why, at)))
@@ -123,13 +171,13 @@ impl Trial {
 
     /// The first claim that is false. Its failure ends when that is certain.
     fn false_claim(&self) -> Option<Verdict> {
-        let (run, claims) = (&*self.run, &self.scenario.claims);
+        let (run, claims) = (&*self.run, &self.required.scenario.claims);
         let census = Census::of(claims, run);
         let claim = claims.iter().find(|claim| !claim.is_true(&census, run))?;
         let Kept { text, reason, .. } = claim.check_by(&census, run);
         let exceeded = claim.exceeded(&census, run).and_then(|event| run.trace().event(event).last());
         let at = exceeded.map(|record| record.at()).or(claim.by).unwrap_or(run.end());
-        let failure = |why| Failure::of_check(&self.scenario, why, at);
+        let failure = |why| Failure::of_check(&self.required.scenario, why, at);
         if !self.is_exercise {
             return Some(Verdict::Unmet(failure(words!(
                 "This claim failed: {text} In this run, {reason}.",
@@ -139,7 +187,7 @@ impl Trial {
         }
         let seen = exceeded
             .map_or_else(|| account::shortfall(claim, run), |record| account::excess(record.node, at));
-        let failure = failure(account::joined(&[self.scenario.text.clone(), seen]));
+        let failure = failure(account::joined(&[self.required.scenario.text.clone(), seen]));
         // What must never happen is wrong with any seed.
         let is_deadline = exceeded.is_none() || claim.from > Time(0);
         Some(if is_deadline { Verdict::Late(failure) } else { Verdict::Unmet(failure) })

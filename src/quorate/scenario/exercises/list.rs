@@ -19,9 +19,9 @@ pub static EXERCISES: &[Exercise] = &[
         id: "weighted-vote",
         title: text!("A weighted vote"),
         task: text!(
-            "Each client write proposes a value. If a quorum (over half of the total weight) can vote for \
-             it, decide it within 500 ms and notify all nodes. A split vote may end without a decision, \
-             but nodes must never decide different values."
+            "Each write proposes a value. If a quorum (over half the weight) can vote for it, decide it \
+             within 500 ms and notify all nodes. Votes may split, but never decide two values. Never \
+             acknowledge a losing write or reject the winning one."
         ),
         template: include_str!("weighted-vote.js"),
         conditions: r#"{"weights": [3, 2, 1, 1, 1], "duration": 500, "clients": [{"limit": 1, "target": "S3", "start": 10}],
@@ -42,9 +42,9 @@ pub static EXERCISES: &[Exercise] = &[
         id: "log",
         title: text!("A replicated log"),
         task: text!(
-            "Leader election is provided. Replicate the leader’s log to all nodes, and reply to a request \
-             once its entry is committed by a quorum. Committed entries must never change. After a fault, \
-             resume service within one second."
+            "Leader election is provided. Replicate and commit the leader’s log on all nodes. Reply to a \
+             request once it is committed, and never apply it twice. Committed entries must never change. \
+             Any quorum must resume service within one second."
         ),
         template: include_str!("log.js"),
         conditions: r#"{"nodes": 3, "duration": 1500, "clients": [{"start": 300, "think": 100}]}"#,

@@ -63,6 +63,22 @@ impl Exercise {
     }
 }
 
+/// The exercise that a source names in a line such as `// exercise: election`.
+#[must_use]
+pub fn exercise_of(source: &str) -> Option<&'static Exercise> {
+    let id = named_in(source)?;
+    EXERCISES.iter().find(|exercise| exercise.id.eq_ignore_ascii_case(id))
+}
+
+/// The name in such a line, which may be that of no exercise.
+pub(crate) fn named_in(source: &str) -> Option<&str> {
+    let mut comments = source.lines().filter_map(|line| line.trim_start().strip_prefix("//"));
+    comments.find_map(|comment| {
+        let (key, name) = comment.split_once(':')?;
+        key.trim().eq_ignore_ascii_case("exercise").then(|| name.trim())
+    })
+}
+
 /// The scenario in which a source runs under some fields of a document.
 pub(crate) fn scripted(mut fields: Map<String, Value>, source: &str) -> Result<Scenario, Refusal> {
     fields.insert("version".into(), 1.into());

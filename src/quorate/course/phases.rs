@@ -1,0 +1,180 @@
+//! Schedules that react to the nodes, because no fixed times fit every design.
+//!
+//! A schedule is a list of phases. A phase can end at an event, such as an election, and name the node on which the event
+//! happened. The scenario is then extended by the next phases and run again from the start. The result is an ordinary
+//! scenario with fixed times, which can be saved and minimised.
+
+use crate::model::{NodeId, Time};
+use crate::sim::{Cluster, Record};
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+
+pub(super) type Fields = Map<String, Value>;
+
+/// Names for the first three nodes. Texts put them in braces.
+const ALIASES: [&str; 3] = ["A", "B", "C"];
+
+/// A part of a schedule. Times are in ms from its start, and its faults last as long as it does.
+#[derive(Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Phase {
+    duration: u64,
+    /// The event that ends the phase early.
+    until: Option<Event>,
+    /// The alias that the node of this event has from then on.
+    alias: Option<String>,
+    faults: Vec<Value>,
+    by_hand: Vec<Value>,
+    /// Clients are added only once the phase has ended, which saves a costly run. They must not affect its end.
+    clients: Vec<Value>,
+    claims: Vec<Value>,
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Event {
+    Candidate,
+    Leader,
+    Decision,
+    /// A leader advances its commit index to an entry of an earlier term.
+    OldCommit,
+}
+
+impl Event {
+    fn is_at(self, place: usize, run: &dyn Cluster) -> bool {
+        let records = run.trace().records();
+        let record = &records[place];
+        match self {
+            Self::Candidate => {
+                record.role().is_some_and(|role| run.spec().roles[usize::from(role)].id == "candidate")
+            }
+            Self::Leader => record.leads(),
+            Self::Decision => record.decides().is_some(),
+            Self::OldCommit => record.decides().is_some_and(|(slot, _)| {
+                records.get(place + 1).and_then(Record::decides).is_none()
+                    && run.inspect_last(record.node).is_some_and(|seen| {
+                        seen.leads && seen.held(slot).is_some_and(|entry| entry.term.0 < seen.epoch)
+                    })
+            }),
+        }
+    }
+}
+
+/// A schedule, as far as it is known.
+#[derive(Clone)]
+pub(super) struct Phases {
+    /// The document with the phases that have ended.
+    known: Fields,
+    /// The other phases. The first one waits for its event.
+    pending: Vec<Phase>,
+    /// The start of that phase, in ms.
+    start: u64,
+    /// The node of each alias.
+    nodes: [NodeId; 3],
+}
+
+impl Phases {
+    pub fn new(known: Fields, pending: Vec<Phase>) -> Self {
+        let mut phases = Self { known, pending, start: 0, nodes: [0, 1, 2].map(NodeId) };
+        phases.add_fixed();
+        phases
+    }
+
+    pub fn is_waiting(&self) -> bool {
+        !self.pending.is_empty()
+    }
+
+    /// Whether a pending phase has claims, which must hold even if an event never happens.
+    pub fn has_claims(&self) -> bool {
+        self.pending.iter().any(|phase| !phase.claims.is_empty())
+    }
+
+    /// The document up to the latest end of the waiting phase.
+    pub fn document(&self) -> Fields {
+        let mut all = self.clone();
+        if let Some(phase) = self.pending.first() {
+            all.add(Phase { clients: Vec::new(), ..phase.clone() });
+        }
+        all.known.get_mut("text").into_iter().for_each(|text| self.resolve(text));
+        all.known
+    }
+
+    /// Finds the awaited event, starting at the record with the index `from`.
+    pub fn event(&self, run: &dyn Cluster, from: usize) -> Option<Record> {
+        let (event, records) = (self.pending.first()?.until?, run.trace().records());
+        let is_it = |place: &usize| records[*place].at() >= Time::ms(self.start) && event.is_at(*place, run);
+        (from..records.len()).find(is_it).map(|place| records[place])
+    }
+
+    /// Ends the waiting phase within a ms of its event, or else after its full duration.
+    pub fn end(&mut self, event: Option<Record>) {
+        let phase = self.pending.remove(0);
+        let duration = event.map_or(phase.duration, |event| event.at().0 / 1_000 + 1 - self.start);
+        let new = ALIASES.iter().position(|alias| Some(*alias) == phase.alias.as_deref());
+        let old = event.and_then(|event| self.nodes.iter().position(|node| *node == event.node));
+        self.add(Phase { duration, ..phase });
+        if let Some((old, new)) = old.zip(new) {
+            self.nodes.swap(old, new);
+        }
+        self.add_fixed();
+    }
+
+    fn add_fixed(&mut self) {
+        if self.pending.first().is_some_and(|phase| phase.until.is_none()) {
+            self.end(None);
+        }
+    }
+
+    fn add(&mut self, Phase { duration, faults, by_hand, clients, claims, .. }: Phase) {
+        let (start, end, is_last) = (self.start, self.start + duration, self.pending.is_empty());
+        let lists = [
+            ("faults", "from", faults),
+            ("by_hand", "at", by_hand),
+            ("clients", "start", clients),
+            ("claims", "from", claims),
+        ];
+        for (name, time, items) in lists {
+            let mut list = self.known.get(name).and_then(Value::as_array).cloned().unwrap_or_default();
+            for mut item in items {
+                let at = start + item[time].as_u64().unwrap_or(0);
+                if at >= end {
+                    continue;
+                }
+                self.resolve(&mut item);
+                item[time] = at.into();
+                if name == "faults" {
+                    if let Some(place) = list.iter().position(|earlier| continues(earlier, &item)) {
+                        item["from"] = list.remove(place)["from"].take();
+                    }
+                    if !is_last {
+                        item["until"] = end.into();
+                    }
+                }
+                list.push(item);
+            }
+            self.known.insert(name.into(), list.into());
+        }
+        self.known.insert("duration".into(), json!(end));
+        self.start = end;
+    }
+
+    /// Replaces aliases with the names of their nodes.
+    fn resolve(&self, value: &mut Value) {
+        match value {
+            Value::String(text) => {
+                for (alias, node) in ALIASES.into_iter().zip(self.nodes.map(|node| node.to_string())) {
+                    *text = if text == alias { node } else { text.replace(&format!("{{{alias}}}"), &node) };
+                }
+            }
+            Value::Array(items) => items.iter_mut().for_each(|item| self.resolve(item)),
+            Value::Object(fields) => fields.values_mut().for_each(|field| self.resolve(field)),
+            Value::Null | Value::Bool(_) | Value::Number(_) => {}
+        }
+    }
+}
+
+/// Whether a fault begins just as an identical one ends.
+fn continues(earlier: &Value, fault: &Value) -> bool {
+    let mut fields = fault.as_object().into_iter().flatten();
+    fields.all(|(name, value)| earlier[if name == "from" { "until" } else { name.as_str() }] == *value)
+}
