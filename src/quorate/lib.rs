@@ -9,10 +9,11 @@
 //!
 //! The layers in this package, each of which only imports earlier ones: [`script`] (nodes in JavaScript),
 //! `verdict` (the summary of a run), `explain` (differences between summaries), [`scenario`] (documents and links),
-//! [`survive`] (what real clusters survive), [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
+//! [`survive`] (what real clusters survive), `lookup` (text search in the gallery),
+//! [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
 //! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
 //! fields), [`task`] (long computations in slices), [`view`] (pictures), `figure` (a run with one control),
-//! [`tell`] (the narrator), [`draw`] (drawing
+//! `diagnosis` (the wrong step of a script), [`tell`] (the narrator), [`draw`] (drawing
 //! for the page and for files), [`ask`] (questions of programs, answered as JSON), [`class`] (students' work and its
 //! grades), [`session`] (the actions of a person). Two more packages use the library: `src/page`, the
 //! page, and `src/js`, the core for JavaScript.
@@ -23,12 +24,15 @@ pub mod class;
 pub mod cli;
 pub mod compare;
 pub mod course;
+mod diagnosis;
 pub mod draw;
 #[doc(hidden)]
 pub mod explain;
 #[doc(hidden)]
 pub mod figure;
 pub mod history;
+#[doc(hidden)]
+pub mod lookup;
 pub mod scenario;
 pub mod script;
 pub mod search;

@@ -25,6 +25,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         &["model", "quorum", "machines", "protocols", "sim", "check", "catalogue", "script", "verdict"],
     ),
     ("survive", &["model", "quorum", "sim", "verdict", "catalogue", "scenario"]),
+    ("lookup", &["model", "catalogue", "scenario", "survive"]),
     ("history", &["model", "sim", "check", "verdict", "catalogue", "scenario"]),
     ("search", &["model", "quorum", "sim", "check", "explore", "catalogue", "scenario"]),
     ("compare", &["model", "quorum", "sim", "check", "verdict", "catalogue", "scenario"]),
@@ -47,7 +48,8 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("view", &["model", "quorum", "sim", "check", "script", "verdict", "explain"]),
     ("figure", &["model", "sim", "verdict", "explain", "scenario", "sweep", "view"]),
-    ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "view"]),
+    ("diagnosis", &["model", "sim", "script", "scenario"]),
+    ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "diagnosis", "view"]),
     ("draw", &["model", "sim", "scenario", "view", "figure", "tell"]),
     (
         "ask",
@@ -68,7 +70,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "draw",
         ],
     ),
-    ("course", &["model", "sim", "script", "verdict", "scenario", "search"]),
+    ("course", &["model", "sim", "script", "verdict", "scenario", "search", "diagnosis"]),
     ("class", &["model", "scenario", "draw", "ask", "course"]),
     (
         "session",
@@ -89,6 +91,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "page",
         &[
+            "lookup",
             "figure",
             "model",
             "quorum",
@@ -118,6 +121,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "cli",
         &[
+            "lookup",
             "figure",
             "model",
             "quorum",
@@ -324,7 +328,7 @@ fn survive_has_layers_and_only_systems_name_a_system() {
 fn only_the_catalogue_names_a_protocol() {
     for layer in [
         "model", "quorum", "machines", "sim", "check", "scenario", "history", "search", "compare", "sweep",
-        "verdict", "task", "ask", "session", "view", "draw", "page", "cli", "js",
+        "verdict", "task", "ask", "session", "view", "draw", "page", "cli", "js", "lookup",
     ] {
         for file in files_of(layer) {
             let source = fs::read_to_string(&file).expect("readable source");

@@ -1,5 +1,6 @@
 //! Nodes in JavaScript.
 
+mod causes;
 mod course;
 mod disk;
 mod node;

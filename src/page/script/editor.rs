@@ -1,12 +1,11 @@
 //! Keeps the editor of `www/script/editor.js` in step with the session. There is one editor, which moves between the
 //! workbench and *Watch* with its cursor and its undo history.
 
-use super::{drafts, help, lines, source, testing, words};
+use super::{drafts, help, homework, lines, source, testing, words};
 use crate::host::{Host, PanelProps};
 use crate::platform::interpreter;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
-use quorate::script::defect;
 use quorate::session::Speed;
 use serde::Serialize;
 use std::cell::{OnceCell, RefCell};
@@ -71,6 +70,14 @@ pub(super) fn handle(host: &Host) -> Option<Handle> {
     host.state::<Mounted>().editor.get().cloned()
 }
 
+/// Clears the undo history, which otherwise survives opening another scenario with the same code.
+pub(super) fn clear_history(host: &Host) {
+    if let Some(editor) = handle(host) {
+        editor.set_source("", true);
+        editor.set_source(&host.read(source), true);
+    }
+}
+
 async fn fetch(mounted: Rc<Mounted>) -> Result<(), ()> {
     let bundle: Bundle = interpreter::import("editor").await?.unchecked_into();
     mounted.editor.get_or_init(|| {
@@ -99,8 +106,10 @@ fn follow(editor: &Handle, host: &Host) {
         let cause = lines::cause(session, host.sought());
         // A run that is told rests at its steps; any other would make the code jump about.
         let follows = !session.playback().playing || session.playback().speed == Speed::Auto;
-        let defect = defect(session.run()).map_or(0, |(line, _)| line);
-        session.computing().is_none().then_some((defect, cause.unwrap_or(0), follows))
+        session
+            .computing()
+            .is_none()
+            .then(|| (lines::wrong(session).unwrap_or(0), cause.unwrap_or(0), follows))
     });
     if let Some((defect, cause, follows)) = marks {
         editor.mark(defect, cause, follows);
@@ -118,7 +127,12 @@ pub(super) fn Editor(props: &PanelProps) -> Html {
         handle(host).zip(room.cast::<Element>()).inspect(|(editor, room)| editor.attach(room));
     });
     use_effect_with(
-        (host.clone(), *fetched, lang, host.read(|session| !session.may_edit("script"))),
+        (
+            host.clone(),
+            *fetched,
+            lang,
+            host.read(|session| !session.may_edit("script")) || homework::needs_name(&host),
+        ),
         |(host, _, lang, fixed)| {
             handle(host).inspect(|editor| editor.configure(options(*lang, *fixed)));
         },

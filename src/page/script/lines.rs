@@ -1,9 +1,16 @@
 //! Finds the line of the code that caused what is on show.
 
 use quorate::model::Time;
-use quorate::script::{line_of, line_of_message};
+use quorate::script::{defect, line_of, line_of_message};
 use quorate::session::{Selection, Session};
 use quorate::sim::Kind;
+use quorate::tell::wrong_line;
+
+/// The line that stopped a node, or else the line of the step that went wrong.
+pub(super) fn wrong(session: &Session) -> Option<u32> {
+    let run = session.run();
+    defect(run).map(|(line, _)| line).or_else(|| wrong_line(session.focused().scenario(), run))
+}
 
 /// The line that sent the selected message.
 pub(super) fn of_selection(session: &Session) -> Option<u32> {

@@ -43,6 +43,14 @@ fn last(host: &Host) -> Option<Tested> {
     host.state::<Tests>().last.borrow().clone()
 }
 
+/// Cancels and discards the last test.
+pub(super) fn clear(host: &Host) {
+    let tests = host.state::<Tests>();
+    tests.job.take();
+    tests.last.take();
+    tests.played.take();
+}
+
 impl Tested {
     /// The last test, if it is of the open exercise.
     fn of(host: &Host) -> Option<Self> {
@@ -207,6 +215,7 @@ pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     let rerun = rerun.and_then(|_| host.read(|session| rerun::verdict(host, session, failed, lang)));
     let is_rerun = rerun.is_some();
     let (verdict, class) = rerun.unwrap_or_else(|| test.verdict(lang));
+    let (lead, rest) = verdict.split_at(quorate::tell::first_sentence(&verdict).len());
     let part = test.report.as_ref().filter(|report| !report.is_shrinking);
     let part = part.map(|report| f64::from(report.tried) / f64::from(report.total.max(1)));
     // Somebody who mends the code needs the room more than the checks that have passed.
@@ -225,11 +234,19 @@ pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     };
     Some(html! {
         <div class="code-test" role="group" aria-label={words::RESULT.get(lang)}>
-            <p class={classes!("code-verdict", class)} role="status">{ verdict }</p>
+            <p class={classes!("code-verdict", class)} role="status"><b>{ lead.to_owned() }</b>{ rest.to_owned() }</p>
             <ul>{ for checks.map(|one| check(one, lang)) }{ for passed.map(|passed| html! { <li>{ passed }</li> }) }</ul>
-            <div>{ next }</div>
+            <div>{ next }{ line_button(host, &test, lang).filter(|_| is_current) }</div>
         </div>
     })
+}
+
+/// A button that moves the cursor to the line of the wrong step. The panel has its own button for a defect.
+fn line_button(host: &Host, test: &Tested, lang: Lang) -> Option<Html> {
+    let has_defect = host.read(|session| quorate::script::defect(session.run()).is_some());
+    let line = test.report.as_ref()?.failure.as_ref()?.line.filter(|_| !has_defect)?;
+    let onclick = click(host, move |host| _ = editor::handle(host).inspect(|editor| editor.go_to(line)));
+    Some(html! { <button class="btn" type="button" {onclick}>{ say(words::LINE, lang, &[("n", &line.to_string())]) }</button> })
 }
 
 fn check(check: &Check, lang: Lang) -> Html {

@@ -1,11 +1,10 @@
 //! `quorate test` and `quorate exercise`: the course, without the page.
 
-use super::find::{spare_input, write_file};
 use super::progress::Ticker;
 use super::recognise::Content;
-use super::{BROKEN, Failure, source, unless_gone};
+use super::{BROKEN, Failure, output, source, unless_gone};
 use crate::course::{EXERCISES, Test, TestReport, exercise_of};
-use crate::model::{Lang, said};
+use crate::model::{Lang, Quote, said};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
 use std::io::{self, Write};
@@ -66,7 +65,7 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         );
         return Err(Failure::Input(why));
     }
-    spare_input(name, "--out", options.out.as_deref(), lang)?;
+    output::check(&[name], &[("--out", options.out.as_deref())], lang)?;
     let (mut test, mut ticker) = (Test::new(&scenario), Ticker::start());
     // It fails at once if it cannot begin.
     if let Some(failure) = test.report().failure {
@@ -76,10 +75,12 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         ticker.tick(|| progress(&test.report(), lang));
     }
     let report = test.report();
+    let is_saved = (report.failure.as_ref())
+        .is_none_or(|failure| output::save(options.out.as_deref(), || failure.document.clone()));
     unless_gone(if options.json {
         writeln!(out, "{}", serde_json::json!(report))
     } else {
-        print(&report, lang, out)
+        print(&report, scenario.script().unwrap_or_default(), lang, out)
     })?;
     if !options.json && scenario.script().and_then(exercise_of).is_none() {
         let note =
@@ -87,7 +88,9 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         unless_gone(writeln!(out, "{note}"))?;
     }
     let Some(failure) = report.failure else { return Ok(0) };
-    write_file(options.out.as_deref(), || failure.document)?;
+    if !is_saved {
+        return Ok(super::BAD_OUTPUT);
+    }
     Ok(if failure.is_undecided { super::BAD_INPUT } else { BROKEN })
 }
 
@@ -98,7 +101,7 @@ fn progress(report: &TestReport, lang: Lang) -> String {
     said!(lang, "{tried} of {total} schedules tried", tried = report.tried, total = report.total)
 }
 
-fn print(report: &TestReport, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+fn print(report: &TestReport, source: &str, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     for check in &report.checks {
         let mark = check.passed.map_or('-', |passed| if passed { '✓' } else { '✗' });
         writeln!(out, "{mark} {}", check.name.get(lang))?;
@@ -108,5 +111,8 @@ fn print(report: &TestReport, lang: Lang, out: &mut impl Write) -> io::Result<()
         Some(failure) => said!(lang, "Failed. {why}", why = failure.sentence),
         None => said!(lang, "Passed. Schedules tried: {tried}.", tried = report.tried),
     };
-    writeln!(out, "\n{verdict}")
+    writeln!(out, "\n{verdict}")?;
+    let Some(line) = report.failure.as_ref().and_then(|failure| failure.line) else { return Ok(()) };
+    let code = Quote::one_line(source.lines().nth(line as usize - 1).unwrap_or_default().trim(), 160);
+    writeln!(out, "{}", said!(lang, "See line {line}: {code}", line, code))
 }

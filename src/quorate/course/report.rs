@@ -1,9 +1,16 @@
 //! The progress and the result of a test.
 
-use super::account;
+use super::trial::SLICE;
+use super::{account, wrong_reply};
+use crate::diagnosis::Diagnosis;
 use crate::model::{Span, Time, Violation};
-use crate::scenario::{Claim, DURATION_LEAST, Scenario, TEXT_MAX, TITLE_MAX, What, Words, to_json, words};
+use crate::scenario::{
+    Claim, DURATION_LEAST, Scenario, TEXT_MAX, TITLE_MAX, What, Words, from_json, to_json, words,
+};
+use crate::script::replay::{EVENTS_MAX, WORK_MAX};
+use crate::script::sandbox;
 use crate::search::end_at;
+use crate::sim::Progress;
 use serde::{Deserialize, Serialize};
 
 /// The progress and the result of a test. A finished test has passed if it has no failure.
@@ -47,6 +54,9 @@ pub struct Failure {
     /// Whether only a clock has stopped the script, so that it has neither passed nor failed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_undecided: bool,
+    /// The line of the script, from 1, at which the wrong step takes effect, if it is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub line: Option<u32>,
 }
 
 impl Failure {
@@ -68,6 +78,7 @@ impl Failure {
             property: Some(property.id.to_owned()),
             at_us: at.0,
             is_undecided,
+            line: crate::script::line_in(witness).filter(|line| *line > 0 && !is_undecided),
         }
     }
 
@@ -75,8 +86,45 @@ impl Failure {
     pub(super) fn of_check(scenario: &Scenario, sentence: Words, at: Time) -> Self {
         let mut told = told(scenario, &failed(&scenario.title), &sentence, at);
         told.claims.extend(scenario.claims.iter().filter(|claim| claim.from <= at));
-        Self { sentence, document: to_json(&told), property: None, at_us: at.0, is_undecided: false }
+        Self {
+            sentence,
+            document: to_json(&told),
+            property: None,
+            at_us: at.0,
+            is_undecided: false,
+            line: None,
+        }
     }
+
+    /// Starts the sentence with the step that went wrong, if one is found. This runs the scenario again.
+    pub(super) fn diagnose(&mut self) -> Option<()> {
+        let mut scenario =
+            from_json(&self.document).ok().filter(|_| self.line.is_none() && !self.is_undecided)?;
+        let (mut run, limit) = (scenario.run(), sandbox::steps() + WORK_MAX);
+        while run.advance(SLICE) == Progress::Running && run.trace().events() <= EVENTS_MAX {
+            if sandbox::steps() > limit {
+                return None;
+            }
+        }
+        // A wrong reply explains itself.
+        if run.violations().is_empty() && (self.property.is_some() || wrong_reply(&scenario, &*run).is_some())
+        {
+            return None;
+        }
+        let found = Diagnosis::of(&scenario, &*run)?;
+        self.sentence = account::joined(&[
+            words!("At {ms} ms, {fact}", ms = found.at.0 / 1_000, fact = found.fact),
+            Words::each(|lang| found.explanation(lang)),
+            words!("Result: {result}", result = self.sentence),
+        ]);
+        scenario.text = short(&self.sentence, TEXT_MAX);
+        (self.document, self.line) = (to_json(&scenario), found.line);
+        Some(())
+    }
+}
+
+fn short(words: &Words, most: usize) -> Words {
+    Words::each(|lang| words.get(lang).chars().take(most).collect())
 }
 
 fn failed(name: &Words) -> Words {
@@ -85,7 +133,6 @@ fn failed(name: &Words) -> Words {
 
 /// A failed run with a title and a text. It gets no story: the narrator's sentences stay true when the code is changed.
 fn told(scenario: &Scenario, title: &Words, sentence: &Words, at: Time) -> Scenario {
-    let short = |words: &Words, most| Words::each(|lang| words.get(lang).chars().take(most).collect());
     let title = short(title, TITLE_MAX);
     let mut told = Scenario { title, text: short(sentence, TEXT_MAX), start: Time(0), ..scenario.unsaid() };
     end_at(&mut told, at);

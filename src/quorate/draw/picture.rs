@@ -87,7 +87,8 @@ impl Picture {
         let (layout, mut stage) = (seen.scenario.layout(), Stage::default());
         let mut sight = self.sight(&layout, seen.run, seen.frame);
         sight.view = view;
-        sight.shown = self.stop(seen).map(|stop| stop.show(seen.scenario)).unwrap_or_default();
+        sight.shown =
+            self.stop(seen).map(|stop| stop.highlighted(seen.scenario, seen.run)).unwrap_or_default();
         sight.message = seen.stop.and_then(|stop| stop.message(seen.scenario, seen.frame));
         stage.set(&sight);
         let words = self.described(seen, &stage.drawing().spoken);

@@ -27,6 +27,11 @@
   let lineOfShow = 0;
   /** Whether `shown` may differ from what was last listed. Objects in it can change at any time. */
   let mayShowNews = false;
+  /**
+   * The statement to locate in the next step. It is set only in a realm that is discarded after that step.
+   * @type {{log?: boolean, field?: string, quorum?: boolean} | undefined}
+   */
+  let probe;
 
   /** @type {(name: string, values: string) => void} */
   const note = (name, values) => void (calls += `${name}\t${lineOfCaller(note)}\t${values}\n`);
@@ -84,7 +89,9 @@
       let weight = 0;
       for (const name of set) weight += node.weights[name];
       if (!(weight >= 0)) note("no-names", json(described(names)));
-      return typeof rule === "number" ? weight >= rule : satisfies(rule, set);
+      const isQuorum = typeof rule === "number" ? weight >= rule : satisfies(rule, set);
+      if (isQuorum && probe?.quorum) note("probe", "");
+      return isQuorum;
     },
     /** @type {(to: unknown, body: unknown) => void} */
     send: (to, body) => note("send", `${json(to)}\t${message(body)}`),
@@ -124,6 +131,15 @@
 
   /** Keeps an error for the input `throw`, so that what was printed before it is listed. @param {unknown} error */
   const keep = (error) => void (thrown ??= [error]);
+
+  /** Makes the probed state read-only, so that the first write to it throws an error with a line number. */
+  function lock() {
+    for (const [name, value] of Object.entries(node.disk)) {
+      const isLog = probe?.log && (log ? value === log : name === "log");
+      if (isLog || name === probe?.field) Object.defineProperty(node.disk, name, { writable: false, configurable: false });
+    }
+    if (probe?.log) Object.freeze(log);
+  }
 
   /** Lists the disk, the log and what is shown, if they have changed. */
   function changes() {
@@ -166,6 +182,7 @@
       const { 0: name, 1: now, 2: quorums, 3: first, 4: second } = parse(input);
       if (name === "throw") throw thrown?.[0];
       if (name === "inspect") return note("state", json(Object.entries(node.state).map(([key, value]) => [key, described(value)])));
+      if (name === "probe") return void (probe = first);
       node.now = now / 1000;
       lineOfShow = 0;
       if (quorums) [node.weights, rule] = [Object.freeze(Object.fromEntries(quorums[0])), quorums[1]];
@@ -174,6 +191,7 @@
         Object.assign(node, { me: first, nodes, others: nodes.filter((other) => other !== first), disk: parse(second) });
         listed.disk = second;
       }
+      if (probe) lock();
       try {
         const result = name === "start" ? script.start?.(node) : script[name]?.(node, first, second);
         if (result instanceof Promise) result.catch(keep);

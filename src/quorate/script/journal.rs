@@ -36,7 +36,7 @@ pub(super) struct Page {
     pub(super) number: usize,
     /// The step before it; `None` for a start.
     earlier: Option<usize>,
-    input: Rc<str>,
+    pub(super) input: Rc<str>,
     pub(super) outcome: Outcome,
 }
 
@@ -55,7 +55,7 @@ struct Program {
 #[derive(Default)]
 pub(super) struct Journal {
     program: Program,
-    pages: Vec<Rc<Page>>,
+    pub(super) pages: Vec<Rc<Page>>,
     known: BTreeMap<(Option<usize>, Rc<str>), usize>,
     realms: Realms,
     /// Looking at a state can run the script's getters, so it has a realm that the run never uses.
@@ -135,6 +135,17 @@ impl Journal {
             missing.try_for_each(|handler| refuse_unexported(handler, &self.program.source))?;
         }
         thrown.map_or(Ok(realm), |halt| Err(halt.into()))
+    }
+
+    /// Repeats a step in a separate realm with a probe of `driver.js`, and returns the line that the probe finds.
+    pub(super) fn probe(&self, number: usize, probe: &str) -> Option<u32> {
+        let (page, probe) = (self.pages.get(number)?, format!(r#"["probe",0,null,{probe}]"#));
+        let (_, mut missed) = nearest(&mut Vec::new(), &self.pages, page.earlier);
+        missed.insert(0, &probe);
+        let mut program = Program { source: self.program.source.clone(), minds_freezing: true };
+        let Answer { list, thrown, .. } = program.call(None, &missed, &page.input).ok()?;
+        let noted = list.lines().find_map(|call| call.strip_prefix("probe\t")?.trim_end().parse().ok());
+        noted.or(thrown.map(|halt| halt.line))
     }
 
     /// The fields of `node.state` after a step, as texts; `None` if that takes too long, or fails.

@@ -49,7 +49,8 @@ pub fn is_undecided(defect: &Witness) -> bool {
     defect.args.contains(&("cause", TOO_SLOW.into()))
 }
 
-fn line_in(defect: &Witness) -> Option<u32> {
+/// The line of a defect, which is 0 if it is not known. `None` for any other witness.
+pub(crate) fn line_in(defect: &Witness) -> Option<u32> {
     defect
         .args
         .iter()

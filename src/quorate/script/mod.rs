@@ -15,6 +15,7 @@ mod lines;
 mod message;
 mod node;
 mod properties;
+pub(crate) mod replay;
 pub mod sandbox;
 mod shown;
 mod spec;
@@ -22,6 +23,7 @@ mod step;
 mod vocabulary;
 mod wire;
 
+pub(crate) use lines::line_in;
 pub use lines::{defect, is_undecided, line_of, line_of_message};
 pub(crate) use spec::entry;
 
@@ -31,4 +33,4 @@ pub const ID: &str = "script";
 pub const SOURCE_MAX: usize = 64 * 1024;
 
 /// The only phase.
-const QUORUM: crate::model::Phase = 0;
+pub(crate) const QUORUM: crate::model::Phase = 0;

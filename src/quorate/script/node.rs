@@ -58,7 +58,7 @@ pub(super) struct Config {
     rule: Rule,
     /// The rule as the driver takes it.
     quorums: Rc<str>,
-    journal: Rc<RefCell<Journal>>,
+    pub(super) journal: Rc<RefCell<Journal>>,
 }
 
 /// A node that runs a script.

@@ -94,7 +94,7 @@ pub(super) fn log(kept: Index, entries: Json, before: Option<&Log>) -> Result<(L
     Ok((log, same))
 }
 
-fn entry(mut entry: Json) -> Entry {
+pub(super) fn entry(mut entry: Json) -> Entry {
     let term = entry.as_object_mut().and_then(|fields| fields.remove("term"));
     Entry { term: Term(term.as_ref().and_then(wire::whole).unwrap_or(0)), command: command(&entry) }
 }

@@ -61,7 +61,7 @@ pub(super) struct Outcome {
     pub(super) patched_bytes: usize,
     /// The texts that the effects refer to.
     quotes: Vec<Quote>,
-    member: Member,
+    pub(super) member: Member,
     /// The number of entries that were committed before, and are still the same.
     settled: Index,
     line_of_show: u32,

@@ -248,7 +248,7 @@ impl Narrator {
                 caption.small.clear();
             }
         }
-        let show = stop.show(scenario);
+        let show = stop.highlighted(scenario, run);
         let stops = self.tale.stops().len();
         let (place, won, is_goal) = (self.place, self.won.clone(), self.goal(scenario).is_some());
         Some(Telling { stop, caption, ask, answer, show, won, place, stops, is_goal })

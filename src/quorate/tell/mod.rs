@@ -9,6 +9,7 @@ crate::model::translations!(crate::tell);
 
 mod causes;
 mod consequences;
+mod failure;
 mod pace;
 mod plain;
 mod poster;
@@ -18,6 +19,7 @@ mod why;
 mod won;
 
 pub use causes::{Cause, causes};
+pub use failure::{fill_failures, wrong_line};
 pub use pace::{Reader, approach, hurry, reading_ms};
 pub use poster::poster;
 pub use why::{Topic, Why};
@@ -30,6 +32,7 @@ use crate::sim::{
     Cluster, Detail, Fault, FaultKind, Frame, Intervention, Kind, MessageName, Moment, Record, Sieve, Trace,
 };
 use crate::view::{self, Caption};
+use failure::FAILURES;
 use std::collections::BTreeMap;
 
 /// The number of times that each kind of event is told.
@@ -151,6 +154,7 @@ impl Tale {
             stops.push(Stop { at, event: first, said: Said::Title });
             if let Some(steps) = LATER.get().and_then(|later| (later.steps)(scenario, run, first)) {
                 stops.extend(steps);
+                FAILURES.get().inspect(|late| (late.add_stops)(&mut stops, scenario, run));
                 return Self::in_order(stops, run);
             }
         }
@@ -177,6 +181,7 @@ impl Tale {
         own.retain(|stop| is_wanted(story, &stops, stop));
         // Beats come first, also of several stops at the same event.
         stops.extend(own);
+        FAILURES.get().inspect(|late| (late.add_stops)(&mut stops, scenario, run));
         Self { is_timed: story.iter().any(Beat::is_anchored), ..Self::in_order(stops, run) }
     }
 
@@ -270,6 +275,11 @@ impl Stop {
         beat.map(|beat| beat.show).unwrap_or_default()
     }
 
+    /// Like [`Self::show`], but also the nodes of the step that went wrong in a script.
+    pub(crate) fn highlighted(&self, scenario: &Scenario, run: &dyn Cluster) -> NodeSet {
+        FAILURES.get().and_then(|late| (late.nodes)(self, scenario, run)).unwrap_or(self.show(scenario))
+    }
+
     /// The message at which the author has placed this step, which the diagram must show even if it is a heartbeat.
     #[doc(hidden)]
     #[must_use]
@@ -281,6 +291,9 @@ impl Stop {
     /// The sentence, and the smaller text below it.
     #[must_use]
     pub fn caption(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Caption {
+        if let Some(caption) = FAILURES.get().and_then(|late| (late.caption)(self, scenario, run, lang)) {
+            return caption;
+        }
         let plain = |text: &str, small: &str| Caption {
             text: text.to_owned(),
             small: small.to_owned(),

@@ -30,6 +30,8 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
 
   await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
   await expect(result(page).getByRole("img", { name: "failed" })).toHaveCount(1);
+  await expect(result(page).getByRole("status")).toHaveText(/^At \d+ ms, S\d votes for .+ Rule: A vote must be stored/);
+  await expect(result(page).getByRole("button", { name: /^Line \d+$/ })).toBeVisible();
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   await expect(async () => {
     await page.keyboard.press("ArrowRight");
@@ -38,6 +40,8 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
   }).toPass({ intervals: [100] });
   expect(await saved(page)).toBe(forgetful);
   await check(page, "a failure");
+  await result(page).getByRole("button", { name: /^Line \d+$/ }).click();
+  await expect(page.locator(".cm-defect")).toContainText('type: "vote"');
 
   await write(page, `${forgetful}// no help\n`);
   await expect(result(page)).toContainText("The same run still fails.");
@@ -245,5 +249,6 @@ test("an exercise is given to a class, handed in, and graded by its test", { tag
   await drop(teacher, "form.csv", `Name,Link\nAnn,${passing}\nBob,${wrong}\n`);
   await expect(teacher.getByRole("link", { name: /^Ann passed the test/ })).toBeVisible();
   await expect(teacher.getByRole("link", { name: /^Bob failed the test/ })).toBeVisible();
+  await expect(teacher.getByRole("row", { name: /^Bob/ })).toContainText("Every type of request receives a reply");
   await check(teacher, "the grades of an exercise");
 });

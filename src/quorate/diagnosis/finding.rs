@@ -1,0 +1,87 @@
+//! A step that breaks a rule, and phrases that several checks share.
+
+use crate::model::{Index, Log, Quote, Text};
+use crate::scenario::{Words, words};
+use crate::script::replay::{Probe, Sent, Step};
+
+/// The most characters that are quoted from a message or a disk.
+const QUOTE_MAX: usize = 120;
+
+pub(super) struct Finding<'a> {
+    pub step: &'a Step,
+    pub fact: Words,
+    pub details: Vec<Words>,
+    pub rule: Text,
+    pub line: Option<u32>,
+    pub probe: Option<Probe>,
+    /// Whether the step contributes to the violation. The same mistake may have been harmless earlier.
+    pub is_decisive: bool,
+}
+
+impl<'a> Finding<'a> {
+    pub const fn new(step: &'a Step, fact: Words, rule: Text) -> Self {
+        Self { step, fact, details: Vec::new(), rule, line: None, probe: None, is_decisive: true }
+    }
+
+    pub fn detail(mut self, detail: impl Into<Option<Words>>) -> Self {
+        self.details.extend(detail.into());
+        self
+    }
+
+    pub fn line(self, line: impl Into<Option<u32>>) -> Self {
+        Self { line: line.into(), ..self }
+    }
+
+    pub fn probe(self, probe: Probe) -> Self {
+        Self { probe: Some(probe), ..self }
+    }
+
+    pub fn decisive(self, is_decisive: bool) -> Self {
+        Self { is_decisive, ..self }
+    }
+}
+
+pub(super) const fn ms(step: &Step) -> u64 {
+    step.at.0 / 1_000
+}
+
+pub(super) fn short(text: &str) -> String {
+    Quote::one_line(text, QUOTE_MAX)
+}
+
+/// The JSON of a message. The arrays of a long one are left out, so that its other fields remain visible.
+pub(super) fn quoted(Sent { text, .. }: &Sent) -> String {
+    match text
+        .find('[')
+        .zip(text.rfind(']'))
+        .filter(|(open, close)| text.len() > QUOTE_MAX && open + 1 < *close)
+    {
+        Some((open, close)) => short(&format!("{}…{}", &text[..=open], &text[close..])),
+        None => short(text),
+    }
+}
+
+pub(super) fn entry(log: &Log, index: Index) -> Words {
+    match log.get(index).map(|entry| (entry.term.0, entry.command.op.value())) {
+        Some((term, Some(value))) => words!("entry {index} (“{value}”, term {term})", index, value, term),
+        Some((term, None)) => words!("entry {index} (term {term})", index, term),
+        None => words!("no entry"),
+    }
+}
+
+/// Compares the ends of two nodes' logs, if they show logs.
+pub(super) fn log_ends(one: &Step, other: &Step) -> Option<Words> {
+    let end = |step: &Step| {
+        let (node, log) = (step.node, &step.after.log);
+        match log.last_index().0 {
+            0 => words!("{node}’s log is empty", node),
+            index => words!(
+                "{node}’s log ends at index {index} with term {term}",
+                node,
+                index,
+                term = log.last_term().0
+            ),
+        }
+    };
+    one.after.has_log.then(|| words!("{one}, and {other}.", one = end(one), other = end(other)))
+}

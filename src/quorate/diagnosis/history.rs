@@ -1,0 +1,247 @@
+//! Queries about the steps of a run: which step caused which, and what a node had received.
+
+use super::finding::{ms, quoted, short};
+use crate::model::{NodeId, NodeSet, Violation};
+use crate::scenario::{Words, words};
+use crate::script::QUORUM;
+use crate::script::replay::{Input, Sent, Step};
+use crate::sim::Cluster;
+
+/// The time in ms after which a node should have acted. It may wait for its next tick or heartbeat.
+pub(super) const GRACE_MS: u64 = 120;
+
+pub(super) struct History<'a> {
+    steps: &'a [Step],
+    pub run: &'a dyn Cluster,
+    pub violation: Option<&'a Violation>,
+    pub exercise: Option<&'static str>,
+    /// The steps that start an election: the node moves to a term that it has not learned from a message.
+    pub campaigns: Vec<&'a Step>,
+    /// The steps in which a node becomes the leader or decides.
+    pub wins: Vec<&'a Step>,
+}
+
+impl Sent {
+    /// Whether the message says yes or no in a Boolean field.
+    pub(super) fn verdict(&self) -> Option<bool> {
+        self.body.as_object()?.iter().find_map(|(name, value)| {
+            let (value, name) = (value.as_bool()?, name.to_ascii_lowercase());
+            let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
+            let is_yes = name == "ok" || has(&["grant", "succe", "accept", "agree", "yes"]);
+            (is_yes || has(&["reject", "refus", "denied"])).then_some(value == is_yes)
+        })
+    }
+
+    pub(super) fn has_type_of(&self, other: &Self) -> bool {
+        self.body["type"] == other.body["type"]
+    }
+}
+
+impl Step {
+    pub(super) fn message(&self) -> Option<&Sent> {
+        if let Input::Message(message) = &self.input { Some(message) } else { None }
+    }
+
+    pub(super) const fn is_start(&self) -> bool {
+        matches!(self.input, Input::Start(_))
+    }
+
+    pub(super) fn receives_refusal(&self) -> bool {
+        self.message().and_then(Sent::verdict) == Some(false)
+    }
+
+    pub(super) fn sent_to(&self, node: NodeId) -> Option<&Sent> {
+        self.sent.iter().find(|sent| sent.to == node).map(|sent| &**sent)
+    }
+
+    pub(super) const fn takes_lead(&self) -> bool {
+        self.after.leads && (!self.before.leads || self.before.term != self.after.term)
+    }
+
+    pub(super) fn decides(&self) -> bool {
+        self.after.decided.is_some() && self.after.decided != self.before.decided
+    }
+}
+
+impl<'a> History<'a> {
+    pub fn new(steps: &'a [Step], run: &'a dyn Cluster, exercise: Option<&'static str>) -> Self {
+        let known =
+            |step: &Step| step.message().map_or(0, |it| steps[it.step].after.term).max(step.before.term);
+        let all = || steps.iter().filter(|step| !step.is_start());
+        Self {
+            steps,
+            run,
+            violation: run.violations().first(),
+            exercise,
+            campaigns: all().filter(|step| !step.is_lost && step.after.term > known(step)).collect(),
+            wins: all().filter(|step| step.takes_lead() || step.decides()).collect(),
+        }
+    }
+
+    pub fn all(&self) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+        self.steps.iter().filter(|step| !step.is_lost)
+    }
+
+    /// The steps of all nodes before this one, the latest first.
+    pub fn before(&self, step: &Step) -> impl Iterator<Item = &'a Step> + use<'a> {
+        self.steps[..step.index].iter().rev().filter(|step| !step.is_lost)
+    }
+
+    /// The earlier steps of the same node, the latest first.
+    pub fn earlier(&self, step: &'a Step) -> impl Iterator<Item = &'a Step> + use<'a> {
+        self.before(step).filter(move |it| it.node == step.node)
+    }
+
+    /// This step and the later steps of the same node.
+    pub fn onward(&self, step: &'a Step) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+        self.steps[step.index..].iter().filter(move |it| it.node == step.node)
+    }
+
+    /// The steps of a node from `first` to `last`, inclusive.
+    pub fn between(&self, first: &'a Step, last: &'a Step) -> impl Iterator<Item = &'a Step> + use<'a> {
+        self.onward(first).take_while(move |it| it.index <= last.index)
+    }
+
+    /// The last step of a node that is up at the end of the run.
+    pub fn last(&self, node: NodeId) -> Option<&'a Step> {
+        self.run.inspect_last(node).and_then(|_| self.all().rfind(|step| step.node == node))
+    }
+
+    /// Whether the node stays up, and the run continues, long enough to act on a step.
+    pub fn has_time(&self, step: &'a Step) -> bool {
+        let mut life = self.onward(step).skip(1);
+        match life.find(|it| it.is_start() || ms(it) >= ms(step) + GRACE_MS) {
+            Some(later) => !later.is_start(),
+            None => self.last(step.node).is_some() && self.run.end().0 / 1_000 >= ms(step) + GRACE_MS,
+        }
+    }
+
+    /// The step that sent the message which this step receives.
+    pub fn sender(&self, step: &Step) -> Option<&'a Step> {
+        step.message().map(|message| &self.steps[message.step])
+    }
+
+    /// The same, if another node sent the message as a leader.
+    pub fn leader(&self, step: &Step) -> Option<&'a Step> {
+        self.sender(step).filter(|sender| sender.after.leads && sender.node != step.node)
+    }
+
+    /// What the step sends back to the sender of its message.
+    pub fn response(&self, step: &'a Step) -> Option<&'a Sent> {
+        step.sent_to(self.sender(step)?.node)
+    }
+
+    /// If the step receives a response, the node's own message that caused it, and the step that sent that.
+    pub fn question(&self, step: &Step) -> Option<(&'a Sent, &'a Step)> {
+        let peer = self.sender(step)?;
+        peer.message().zip(self.sender(peer).filter(|own| own.node == step.node))
+    }
+
+    /// The response of a step, if it says yes. Without a Boolean field, it must be of a type that has completed a quorum.
+    pub fn grant(&self, step: &'a Step) -> Option<&'a Sent> {
+        let has_won = |sent: &Sent| {
+            self.wins.first().and_then(|win| win.message()).is_some_and(|it| it.has_type_of(sent))
+        };
+        self.response(step).filter(|sent| sent.verdict().unwrap_or_else(|| has_won(sent)))
+    }
+
+    /// The latest election that a step's node has started in its current term.
+    pub fn campaign(&self, step: &Step) -> Option<&'a Step> {
+        let mut own = self.campaigns.iter().copied().filter(|it| it.node == step.node);
+        own.rfind(|it| it.after.term == step.after.term && it.index <= step.index)
+    }
+
+    /// If the step receives a request for a vote, the step that started the election.
+    pub fn candidate(&self, step: &Step) -> Option<&'a Step> {
+        let campaign = self.campaign(self.sender(step).filter(|sender| !sender.after.leads)?)?;
+        (campaign.sent_to(step.node)?.text == step.message()?.text).then_some(campaign)
+    }
+
+    /// The node itself, and the senders of the messages between two of its steps that satisfy a condition.
+    pub fn heard(
+        &self,
+        first: &'a Step,
+        last: &'a Step,
+        counts: impl Fn(&'a Step, &'a Step) -> bool,
+    ) -> NodeSet {
+        let senders =
+            self.between(first, last).filter_map(|it| self.sender(it).filter(|sender| counts(it, sender)));
+        senders.map(|sender| sender.node).chain([last.node]).collect()
+    }
+
+    pub fn is_quorum(&self, nodes: NodeSet) -> bool {
+        self.run.rule().is_quorum(QUORUM, nodes)
+    }
+
+    /// A list of nodes with their weight.
+    pub fn tally(&self, nodes: NodeSet) -> Words {
+        let (rule, names) = (self.run.rule(), Vec::from_iter(nodes.iter().map(|node| node.to_string())));
+        let names = Words::each(|lang| names.join(lang.marks().list));
+        words!(
+            "{names} (weight {weight} of {total})",
+            names,
+            weight = rule.weight(nodes).0,
+            total = rule.total().0
+        )
+    }
+
+    /// A sentence about the input of a step.
+    pub fn trigger(&self, step: &'a Step) -> Option<Words> {
+        let node = step.node;
+        if let Input::Timer { name, .. } = &step.input {
+            return Some(words!("{node} is handling its “{name}” timer.", node, name = short(name)));
+        }
+        let (message, sender) = (quoted(step.message()?), self.sender(step)?);
+        Some(words!(
+            "{node} is handling {message}, which {peer} sent at {ms} ms.",
+            node,
+            message,
+            peer = sender.node,
+            ms = ms(sender)
+        ))
+    }
+
+    /// A sentence about the response to a message.
+    pub fn outcome(&self, step: &'a Step) -> Words {
+        match self.response(step) {
+            Some(sent) => words!("It responds with {message}.", message = quoted(sent)),
+            None => words!("It does not respond."),
+        }
+    }
+
+    /// A sentence about the last response between two steps that must not count: one to a message from before `first`,
+    /// a refusal, or a second one from the same node.
+    pub fn invalid_response(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
+        let mut seen = NodeSet::EMPTY;
+        let describe = |step: &'a Step| {
+            let ((question, asked), peer) = (self.question(step)?, self.sender(step)?.node);
+            let message = quoted(step.message()?);
+            if asked.index < first.index {
+                Some(words!(
+                    "It has received {message} from {peer}, but that responds to the earlier message \
+                     {question}, sent at {ms} ms.",
+                    message,
+                    peer,
+                    question = quoted(question),
+                    ms = ms(asked)
+                ))
+            } else if step.receives_refusal() {
+                Some(words!("It has received a refusal from {peer}: {message}.", peer, message))
+            } else {
+                (!seen.insert(peer) && !step.before.leads)
+                    .then(|| words!("It has received {peer}’s vote more than once.", peer))
+            }
+        };
+        self.between(first, last).filter_map(describe).last()
+    }
+
+    /// A sentence about a restart between two steps of a node.
+    pub fn restart(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
+        let start = self.between(first, last).find(|step| step.is_start())?;
+        Some(words!(
+            "It restarted in between, at {ms} ms, after which `node.disk` was {disk}.",
+            ms = ms(start),
+            disk = short(&start.after.disk)
+        ))
+    }
+}

@@ -1,0 +1,331 @@
+//! Mistakes in replicating and committing log entries.
+
+use super::elections::OLDER_TERM;
+use super::finding::{Finding, entry, log_ends, ms};
+use super::history::{GRACE_MS, History};
+use crate::model::{Index, Log, NodeSet};
+use crate::scenario::words;
+use crate::script::replay::{Probe, Sent, Step};
+use std::rc::Rc;
+
+/// The first index at which `other` lacks the entry of `log`.
+fn difference(log: &Log, other: &Log) -> Option<Index> {
+    Index(1).through(log.last_index()).find(|index| log.get(*index) != other.get(*index))
+}
+
+fn changes_log(Step { before, after, .. }: &Step) -> bool {
+    after.has_log && !Rc::ptr_eq(&before.log, &after.log) && before.log != after.log
+}
+
+/// The step before this one that first committed the entry which a log has at an index.
+fn commit_of<'a>(history: &History<'a>, step: &Step, log: &Log, index: Index) -> Option<&'a Step> {
+    history
+        .before(step)
+        .filter(|it| it.after.commit >= index && it.after.log.get(index) == log.get(index))
+        .last()
+}
+
+/// A leader's election, and the nodes that have responded since then while they stored the entry at an index.
+fn replicas<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<(&'a Step, NodeSet)> {
+    let elected = *history.wins.iter().rfind(|it| it.node == step.node && it.index <= step.index)?;
+    let nodes = history.heard(elected, step, |it, peer| {
+        peer.after.term == step.after.term
+            && peer.after.log.get(index) == step.after.log.get(index)
+            && !it.receives_refusal()
+    });
+    Some((elected, nodes))
+}
+
+pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let leader = history.leader(step).filter(|it| it.after.term < step.before.term && changes_log(step))?;
+    let fact = words!(
+        "{node} accepts entries from {peer}, the leader of term {term}, although it is \
+         already in term {own}.",
+        node = step.node,
+        peer = leader.node,
+        term = leader.after.term,
+        own = step.before.term
+    );
+    Some(Finding::new(step, fact, OLDER_TERM).probe(Probe::Log))
+}
+
+pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, log) = (step.node, &*step.before.log);
+    let index = changes_log(step).then(|| difference(log, &step.after.log))??;
+    let (removed, commit) = (log.get(index)?, commit_of(history, step, log, index));
+    let conflicts = history.leader(step).is_some_and(|leader| {
+        leader.after.log.get(index).map_or(removed.term.0 != leader.after.term, |it| it != removed)
+    });
+    if conflicts && commit.is_none() {
+        return None;
+    }
+    let entry = entry(log, index);
+    let finding = if step.is_start() {
+        let fact = words!("{node} loses {entry} when it restarts.", node, entry);
+        Finding::new(step, fact, text!("The log must be stored in `node.disk` and survive a restart."))
+    } else {
+        let rule = match conflicts {
+            true => text!("A committed entry must never change."),
+            false => text!(
+                "A node may remove entries only if the leader has an entry with a different term at \
+                 the same index. A late or repeated message must not shorten the log."
+            ),
+        };
+        Finding::new(step, words!("{node} removes {entry} from its log.", node, entry), rule)
+    };
+    let committed =
+        commit.map(|it| words!("{peer} committed that entry at {ms} ms.", peer = it.node, ms = ms(it)));
+    Some(finding.detail(committed).detail(history.trigger(step)).probe(Probe::Log).decisive(commit.is_some()))
+}
+
+/// A follower accepts entries, but its log then differs from the leader's at or before them.
+pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let leader = history.leader(step).filter(|it| it.after.term == step.after.term && it.after.has_log)?;
+    let response = history.response(step);
+    if !changes_log(step) && response.and_then(Sent::verdict) != Some(true) {
+        return None;
+    }
+    let (log, source, entries) = (&*step.after.log, &*leader.after.log, step.message()?.entries());
+    let is_sent = |first: &Index| source.iter_from(*first).take(entries.len()).eq(&entries);
+    let first = entries.first().and_then(|_| Index(1).through(source.last_index()).find(is_sent))?;
+    let index = difference(source, log).filter(|index| *index < first + entries.len() as u32)?;
+    let (node, peer, own, theirs) = (step.node, leader.node, entry(log, index), entry(source, index));
+    let fact = words!(
+        "{node} accepts {peer}’s entries from index {first}, but then has {own} where {peer} \
+         has {theirs}.",
+        node,
+        peer,
+        first,
+        own,
+        theirs
+    );
+    let rule = match index < first {
+        true => text!(
+            "A follower must reject entries unless it has the leader’s preceding entry, with the \
+             same index and term."
+        ),
+        false => text!(
+            "A follower must store each accepted entry at the leader’s index, and replace any \
+             entry that conflicts with it."
+        ),
+    };
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(history.trigger(step))
+            .line(response.map(|it| it.line))
+            .probe(Probe::Log),
+    )
+}
+
+pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, term, index, log) = (step.node, step.after.term, step.after.commit, &*step.after.log);
+    if !step.after.leads || index <= step.before.commit || commit_of(history, step, log, index).is_some() {
+        return None;
+    }
+    let ((elected, nodes), entry) = (replicas(history, step, index)?, entry(log, index));
+    let finding = if !history.is_quorum(nodes) {
+        let fact = words!(
+            "{node} commits {entry}, which in term {term} is acknowledged only by {nodes}.",
+            node,
+            entry,
+            term,
+            nodes = history.tally(nodes)
+        );
+        let rule = text!(
+            "A leader may commit an entry only after more than half of the total weight has \
+             acknowledged it in the current term."
+        );
+        let led = history.earlier(elected).take_while(|it| !it.is_start()).find(|it| it.after.leads);
+        let led = led.map(|it| {
+            words!(
+                "It was also the leader of term {term}, whose acknowledgements no longer count.",
+                term = it.after.term
+            )
+        });
+        let stale = history
+            .between(elected, step)
+            .any(|it| history.question(it).is_some_and(|(_, own)| own.after.term < term));
+        let response =
+            history.campaign(step).filter(|_| stale).and_then(|it| history.invalid_response(it, step));
+        Finding::new(step, fact, rule).detail(response.or_else(|| history.trigger(step))).detail(led)
+    } else if (1..term).contains(&log.term(index)?.0)
+        && nodes.len() < history.run.rule().nodes()
+        && !history.is_quorum(NodeSet::only(node))
+    {
+        let fact = words!(
+            "{node}, the leader of term {term}, advances its commit index to {entry}, which is \
+             from an earlier term.",
+            node,
+            term,
+            entry
+        );
+        let rule = text!(
+            "A leader may count replicas only for entries of its own term. Earlier entries are \
+             committed together with those."
+        );
+        Finding::new(step, fact, rule)
+    } else {
+        return None;
+    };
+    let mut cells = history.violation.iter().flat_map(|it| &it.witness.cells);
+    Some(
+        finding
+            .probe(Probe::Quorum)
+            .decisive(cells.any(|(_, cell)| step.before.commit < *cell && *cell <= index)),
+    )
+}
+
+pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let leader = history.leader(step).filter(|_| !step.after.leads)?;
+    let (node, peer, log, source) = (step.node, leader.node, &*step.after.log, &*leader.after.log);
+    let index = (step.before.commit + 1)
+        .through(step.after.commit)
+        .find(|it| commit_of(history, step, log, *it).is_none())?;
+    let own = entry(log, index);
+    let fact = match index > leader.after.commit {
+        true => words!(
+            "{node} commits {own}, although its leader {peer} had committed only up to index \
+             {commit}.",
+            node,
+            own,
+            peer,
+            commit = leader.after.commit
+        ),
+        false => words!(
+            "{node} commits {own}, where its leader {peer} has {theirs}.",
+            node,
+            own,
+            peer,
+            theirs = entry(source, index)
+        ),
+    };
+    let rule = text!(
+        "A follower must not commit beyond the leader’s commit index, or beyond the last \
+         entry that the message proves to match."
+    );
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(history.trigger(step))
+            .line(history.response(step).map(|it| it.line)),
+    )
+}
+
+/// A leader does not commit an entry that a quorum has acknowledged.
+pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, log) = (step.node, &*step.after.log);
+    let is_own =
+        |index: &Index| step.after.leads && log.term(*index).is_some_and(|it| it.0 == step.after.term);
+    let index = (step.after.commit + 1).through(log.last_index()).find(is_own)?;
+    let mut soon = history.onward(step).take_while(|it| ms(it) < ms(step) + GRACE_MS);
+    if soon.any(|it| it.after.commit >= index || !it.after.leads) || !history.has_time(step) {
+        return None;
+    }
+    // Only the response of the step that stored the entry is certain to acknowledge it.
+    let nodes = history.heard(history.campaign(step)?, step, |it, peer| {
+        !it.receives_refusal()
+            && peer.before.log.get(index) != log.get(index)
+            && peer.after.log.get(index) == log.get(index)
+    });
+    if !history.is_quorum(nodes) {
+        return None;
+    }
+    let fact = words!(
+        "{node}, the leader, does not commit {entry}, although it is stored on {nodes}.",
+        node,
+        entry = entry(log, index),
+        nodes = history.tally(nodes)
+    );
+    let rule = text!(
+        "A leader must track acknowledgements, and commit an entry of its term once it is \
+         stored on more than half of the total weight, including its own."
+    );
+    Some(Finding::new(step, fact, rule).detail(history.trigger(step)))
+}
+
+/// A follower never commits an entry that it stores and that its leader has committed.
+pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let leader = history.leader(step).filter(|it| it.after.term == step.after.term)?;
+    let (node, own, index) = (step.node, step.after.commit, leader.after.commit);
+    let lags = own < index
+        && history.last(node)?.after.commit == own
+        && step.after.log.get(index) == leader.after.log.get(index);
+    if !lags
+        || history.onward(step).filter_map(|it| history.leader(it)).all(|it| ms(it) < ms(step) + GRACE_MS)
+    {
+        return None;
+    }
+    let fact = words!(
+        "{node} leaves its commit index at {own}, although it stores entry {index} and its \
+         leader {peer} has committed that entry.",
+        node,
+        own,
+        index,
+        peer = leader.node
+    );
+    let rule = text!(
+        "Followers must learn the commit index from the leader’s messages, including those \
+         without entries."
+    );
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(history.trigger(step))
+            .line(history.response(step).map(|it| it.line)),
+    )
+}
+
+/// A follower keeps receiving messages from its leader, but its log does not catch up, or it never acknowledges them.
+pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let leader = history.leader(step).filter(|it| it.after.has_log && it.after.term == step.after.term)?;
+    let (node, peer, message) = (step.node, leader.node, step.message()?);
+    let missing = difference(&leader.after.log, &step.after.log);
+    let is_stuck = match missing {
+        Some(index) => history.last(node)?.after.log.get(index) == step.after.log.get(index),
+        None => {
+            changes_log(step)
+                && history
+                    .onward(step)
+                    .filter(|it| history.leader(it).is_some())
+                    .all(|it| history.response(it).is_none_or(|response| response.verdict() == Some(false)))
+        }
+    };
+    let later = || history.onward(step).skip(1).filter(|it| history.leader(it).is_some());
+    if !is_stuck || later().all(|it| ms(it) < ms(step) + 2 * GRACE_MS) {
+        return None;
+    }
+    let step = if missing.is_some() { later().last()? } else { step };
+    let (leader, response) = (history.leader(step)?, history.response(step));
+    let Some(index) = missing else {
+        let fact = words!("{node} stores {peer}’s entries but does not acknowledge them.", node, peer);
+        let rule = text!("A follower must acknowledge the entries that it stores.");
+        return Some(
+            Finding::new(step, fact, rule).detail(history.outcome(step)).line(response.map(|it| it.line)),
+        );
+    };
+    let fact = words!(
+        "{node} still lacks its leader’s entry {index} after {count} messages.",
+        node,
+        index,
+        count = later().count() + 1
+    );
+    let is_offered = step.message()?.entries().iter().any(|it| Some(it) == leader.after.log.get(index));
+    let (rule, line) = match is_offered {
+        true => (
+            text!("A follower must store the leader’s entries if the preceding entry matches."),
+            response.map(|it| it.line),
+        ),
+        false => (
+            text!(
+                "A leader must send the entries that a follower lacks: earlier ones after a \
+                 rejection, and the next ones after an acknowledgement."
+            ),
+            Some(message.line),
+        ),
+    };
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(log_ends(step, leader))
+            .detail(history.trigger(step))
+            .detail(history.outcome(step))
+            .line(line),
+    )
+}

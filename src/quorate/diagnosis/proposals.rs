@@ -1,0 +1,271 @@
+//! Mistakes in deciding a single value, with or without rounds.
+
+use super::elections::DURABLE_VOTE;
+use super::finding::{Finding, ms, quoted, short};
+use super::history::History;
+use crate::model::{NodeId, NodeSet, Value};
+use crate::scenario::words;
+use crate::script::replay::{Input, Probe, Sent, Step};
+
+fn mentions(json: &str, value: Value) -> bool {
+    json.contains(&format!(":\"{value}\""))
+}
+
+fn applies(history: &History<'_>) -> bool {
+    history.exercise == Some("weighted-vote")
+}
+
+/// The value that a client proposes in a step.
+fn proposal(history: &History<'_>, step: &Step) -> Option<Value> {
+    if let Input::Request(command) = step.input {
+        command.op.value().filter(|_| applies(history))
+    } else {
+        None
+    }
+}
+
+/// Whether a message has a number, which may be a round. A later round may overrule a vote.
+fn has_round(sent: &Sent) -> bool {
+    sent.body.as_object().into_iter().flatten().any(|(_, field)| !field.is_string() && !field.is_boolean())
+}
+
+/// The value for which a step is asked to vote, in a design without rounds.
+fn requested(history: &History<'_>, step: &Step) -> Option<Value> {
+    let message = step.message().filter(|it| applies(history) && !has_round(it))?;
+    let sender = history.sender(step).filter(|it| it.message().is_none())?;
+    let mut own =
+        history.all().filter(|it| it.node == sender.node && it.sent.iter().any(|it| it.text == message.text));
+    own.find_map(|it| proposal(history, it)).filter(|value| mentions(&message.text, *value))
+}
+
+/// The value for which a step votes: it grants a request, or counts itself for its own proposal.
+fn vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Value> {
+    let own = proposal(history, step).filter(|value| {
+        step.after.votes.contains(step.node)
+            && step.sent.first().is_some_and(|it| !has_round(it) && mentions(&it.text, *value))
+    });
+    own.or_else(|| requested(history, step).filter(|_| history.grant(step).is_some()))
+}
+
+fn decision(step: &Step) -> Option<Value> {
+    step.after.decided?.op.value()
+}
+
+pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, value) = (step.node, vote(history, step)?);
+    let (first, other) =
+        history.earlier(step).find_map(|it| Some((it, vote(history, it).filter(|it| *it != value)?)))?;
+    let fact = match step.message() {
+        Some(_) => words!(
+            "{node} votes for “{value}”, although it voted for “{other}” at {ms} ms.",
+            node,
+            value,
+            other,
+            ms = ms(first)
+        ),
+        None => words!(
+            "{node} counts its own vote for “{value}”, although it voted for “{other}” at {ms} \
+             ms.",
+            node,
+            value,
+            other,
+            ms = ms(first)
+        ),
+    };
+    let restart = history.restart(first, step).filter(|_| !mentions(&step.before.disk, other));
+    let rule = if restart.is_some() {
+        DURABLE_VOTE
+    } else {
+        text!("A node must never vote for two different values.")
+    };
+    Some(Finding::new(step, fact, rule).detail(restart).line(history.response(step).map(|it| it.line)))
+}
+
+/// For a step that receives a response: the step that first sent the node's latest request of that type, and the nodes
+/// that have not refused that request in their responses.
+fn round<'a>(history: &History<'a>, step: &'a Step) -> Option<(&'a Step, NodeSet)> {
+    let (question, _) = history.question(step)?;
+    let latest = history.earlier(step).flat_map(|it| &it.sent).find(|it| it.has_type_of(question))?;
+    let first = history.earlier(step).filter(|it| it.sent.iter().any(|it| it.text == latest.text)).last()?;
+    let is_current = |it| history.question(it).is_some_and(|(question, _)| question.text == latest.text);
+    Some((first, history.heard(first, step, |it, _| !it.receives_refusal() && is_current(it))))
+}
+
+/// A proposer decides, or starts its next phase, without a quorum of responses to its current request.
+pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    if !applies(history) || !step.decides() && step.sent.len() < 2 {
+        return None;
+    }
+    let is_new = step.decides() && history.before(step).all(|it| it.after.decided != step.after.decided);
+    let (first, nodes) = match step.input {
+        Input::Request(_) if history.earlier(step).all(|it| it.message().is_none()) => {
+            (step, NodeSet::only(step.node))
+        }
+        Input::Message(_) if history.sender(step)?.sent.len() == 1 => round(history, step)?,
+        Input::Request(_) | Input::Message(_) | Input::Start(_) | Input::Timer { .. } => return None,
+    };
+    if history.is_quorum(nodes) {
+        return None;
+    }
+    let (node, nodes, invalid) = (step.node, history.tally(nodes), history.invalid_response(first, step));
+    let fact = if is_new {
+        words!("{node} decides “{value}” with votes only from {nodes}.", node, value = decision(step)?, nodes)
+    } else {
+        // The first phase is the one that the client's request starts.
+        let opening = history
+            .earlier(step)
+            .filter(|it| proposal(history, it).is_some())
+            .find_map(|it| it.sent.first())?;
+        let next = step.sent.first().filter(|it| step.after.decided.is_none() && !it.has_type_of(opening))?;
+        words!(
+            "{node} sends {next}, although its current request {request} is granted only by \
+             {nodes}.",
+            node,
+            next = quoted(next),
+            request = quoted(first.sent.first()?),
+            nodes
+        )
+    };
+    let rule = text!(
+        "A proposer needs more than half of the total weight. Only responses that grant its \
+         current proposal and round count, and each counts once."
+    );
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(invalid)
+            .line(step.sent.first().map(|it| it.line))
+            .probe(Probe::Quorum),
+    )
+}
+
+/// Two values were decided, each with a quorum. Reports the second response of a node that is in both quorums.
+pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> {
+    let one = *history.wins.first().filter(|_| applies(history))?;
+    let other = *history.wins.iter().find(|it| it.after.decided != one.after.decided)?;
+    let ((a, ayes), (b, byes)) = (round(history, one)?, round(history, other)?);
+    let node = ayes.and(byes).iter().next()?;
+    let support = |request: &'a Step| match request.node == node {
+        true => Some(request),
+        false => history.all().find(|it| {
+            it.node == node
+                && it.message().zip(request.sent_to(node)).is_some_and(|(got, sent)| got.text == sent.text)
+        }),
+    };
+    let mut both = [(support(a)?, a.sent.first()?), (support(b)?, b.sent.first()?)];
+    both.sort_by_key(|(step, _)| step.index);
+    let [(first, old), (step, new)] = both;
+    let fact = words!(
+        "{node} supports {new}, although it supported {old} at {ms} ms.",
+        node,
+        new = quoted(new),
+        old = quoted(old),
+        ms = ms(first)
+    );
+    let rule = text!(
+        "A node may support a second value only in a later round, and a proposer must adopt \
+         the latest value that its quorum has accepted."
+    );
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(history.restart(first, step))
+            .line(history.response(step).map(|it| it.line)),
+    )
+}
+
+pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a Step) -> Option<Finding<'a>> {
+    let value =
+        proposal(history, first).filter(|_| history.onward(first).all(|it| it.after.decided.is_none()))?;
+    if history.before(first).any(|it| proposal(history, it).is_some()) {
+        return None;
+    }
+    history.onward(first).take_while(|it| !it.is_start()).find_map(|step| {
+        let nodes = history
+            .heard(first, step, |_, voter| vote(history, voter) == Some(value) && voter.message().is_some());
+        (history.is_quorum(nodes) && history.has_time(step)).then(|| {
+            let fact = words!(
+                "{node} does not decide “{value}”, although it has the support of {nodes}.",
+                node = step.node,
+                value,
+                nodes = history.tally(nodes)
+            );
+            let rule = text!(
+                "A proposer must count each vote by its weight, including its own, and show its \
+                 decision once it has more than half of the total."
+            );
+            Finding::new(step, fact, rule).detail(history.trigger(step))
+        })
+    })
+}
+
+pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, value) = (step.node, decision(step).filter(|_| step.decides() && history.has_time(step))?);
+    let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
+    let peer = last.find(|it| it.after.decided.is_none())?.node;
+    let rule = text!("Every node must be notified of the decision and show it.");
+    let is_notice =
+        |it: &&Step| it.node == peer && history.sender(it).is_some_and(|it| it.after.decided.is_some());
+    Some(match history.all().rfind(is_notice) {
+        Some(notice) if notice.after.decided.is_some() => return None,
+        Some(notice) => {
+            let fact = words!(
+                "{peer} hears from a node that has decided “{value}”, but shows no decision.",
+                peer,
+                value
+            );
+            Finding::new(notice, fact, rule).detail(history.trigger(notice))
+        }
+        None => Finding::new(
+            step,
+            words!(
+                "{node} decides “{value}”, but no message about the decision reaches {peer}.",
+                node,
+                value,
+                peer
+            ),
+            rule,
+        ),
+    })
+}
+
+pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, value, response) = (step.node, requested(history, step)?, history.response(step));
+    let has_rival = history.before(step).filter_map(|it| proposal(history, it)).any(|it| it != value);
+    if has_rival || response.is_some_and(|it| it.verdict() != Some(false)) {
+        return None;
+    }
+    let fact = words!(
+        "{node} does not grant a vote for “{value}”, although no other value has been \
+         proposed.",
+        node,
+        value
+    );
+    let rule = text!(
+        "A node must grant its vote unless it has voted for another value, even after a \
+         restart or for a repeated request."
+    );
+    let restart = history.earlier(step).find(|it| it.is_start() && it.at.0 > 0);
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(history.outcome(step))
+            .detail(restart.map(|it| words!("It restarted at {ms} ms.", ms = ms(it))))
+            .detail(words!("Before this step, `node.disk` was {disk}.", disk = short(&step.before.disk)))
+            .line(response.map(|it| it.line)),
+    )
+}
+
+pub(super) fn no_retry<'a>(history: &History<'a>, first: &'a Step) -> Option<Finding<'a>> {
+    let (node, value) = (first.node, proposal(history, first)?);
+    let step = history.last(node).filter(|it| it.after.decided.is_none())?;
+    let rule = text!(
+        "A proposer must request votes, and repeat the request until a value is decided, \
+         because messages can be lost."
+    );
+    let Some(last) = history.onward(first).rfind(|it| !it.sent.is_empty()) else {
+        let fact =
+            words!("{node} receives the proposal “{value}” and never sends it to another node.", node, value);
+        return Some(Finding::new(first, fact, rule));
+    };
+    let fact = words!("{node} has no decision for its proposal “{value}” and no timer running.", node, value);
+    let sent = words!("It sends nothing after {ms} ms.", ms = ms(last));
+    (!step.after.has_timer).then(|| Finding::new(step, fact, rule).detail(history.trigger(step)).detail(sent))
+}

@@ -1,0 +1,294 @@
+//! Steps that keep a cluster from electing or keeping a leader, and message loops.
+
+use super::elections::{NEWER_TERM, OLDER_TERM, rival_vote};
+use super::finding::{Finding, log_ends, ms, quoted, short};
+use super::history::{GRACE_MS, History};
+use crate::model::{NodeId, Text};
+use crate::scenario::{Words, words};
+use crate::script::replay::{Input, Sent, Step};
+use std::collections::BTreeMap;
+
+const HEARTBEATS: Text =
+    text!("A leader must keep sending heartbeats, more often than the election timeout.");
+
+fn has_elections(history: &History<'_>) -> bool {
+    matches!(history.exercise, Some("election" | "log" | "reads"))
+}
+
+/// Whether no node becomes the leader after a step.
+fn is_after_last_win(history: &History<'_>, step: &Step) -> bool {
+    history.wins.last().is_none_or(|win| win.index < step.index)
+}
+
+pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    // A node that has a leader may ignore candidates.
+    let sender =
+        history.leader(step).or_else(|| history.candidate(step).filter(|_| history.wins.is_empty()))?;
+    let (node, own, peer, term) = (step.node, step.after.term, sender.node, sender.after.term);
+    (own < term).then(|| {
+        let fact = words!(
+            "{node} still shows term {own} after a message from {peer} in term {term}.",
+            node,
+            own,
+            peer,
+            term
+        );
+        Finding::new(step, fact, NEWER_TERM).detail(history.trigger(step))
+    })
+}
+
+pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, own, sender) = (step.node, step.before.term, history.sender(step)?);
+    let (peer, term) = (sender.node, sender.after.term);
+    let steps_down = step.before.leads && !step.after.leads
+        || step.before.is_candidate && !step.after.is_candidate && !step.after.leads;
+    (steps_down && (term < own || term == own && !sender.after.leads && !step.receives_refusal())).then(
+        || {
+            let fact = words!(
+                "{node} steps down in term {own} after a message from {peer} in term {term}.",
+                node,
+                own,
+                peer,
+                term
+            );
+            let rule = if term < own {
+                OLDER_TERM
+            } else {
+                text!("Only a newer term, or the leader of the current term, makes a node step down.")
+            };
+            Finding::new(step, fact, rule).detail(history.trigger(step))
+        },
+    )
+}
+
+pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> Option<Finding<'a>> {
+    let (node, term) =
+        (campaign.node, history.campaign(campaign).filter(|it| it.index == campaign.index)?.after.term);
+    let steps = || history.onward(campaign).take_while(|it| it.after.term == term && !it.is_start());
+    if steps().any(|it| it.after.leads) {
+        return None;
+    }
+    steps().take_while(|it| history.leader(it).is_none()).find_map(|step| {
+        let voters = history.heard(campaign, step, |_, voter| {
+            history.candidate(voter).is_some_and(|it| it.index == campaign.index)
+                && history.grant(voter).is_some()
+        });
+        (history.is_quorum(voters) && history.has_time(step)).then(|| {
+            let fact = words!(
+                "{node} does not become the leader of term {term}, although it has the support of \
+                 {voters}.",
+                node,
+                term,
+                voters = history.tally(voters)
+            );
+            let rule = text!(
+                "A candidate must count each vote by its weight, including its own, and become the \
+                 leader once it has more than half of the total."
+            );
+            Finding::new(step, fact, rule).detail(history.trigger(step))
+        })
+    })
+}
+
+fn refuses<'a>(history: &History<'a>, step: &'a Step) -> bool {
+    history.response(step).is_none_or(|response| response.verdict() == Some(false))
+}
+
+pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let candidate =
+        history.candidate(step).filter(|_| is_after_last_win(history, step) && refuses(history, step))?;
+    let (node, peer, term) = (step.node, candidate.node, candidate.after.term);
+    let is_free =
+        step.before.term < term && step.after.term == term && rival_vote(history, step, candidate).is_none();
+    (is_free && candidate.after.log.last() >= step.before.log.last()).then(|| {
+        let fact = words!(
+            "{node} does not vote for {peer} in term {term}, although it has not voted in that \
+             term.",
+            node,
+            peer,
+            term
+        );
+        let rule = match step.before.log.last_index().0 {
+            0 => text!(
+                "In each new term, a node must clear its vote and grant it to the first eligible \
+                 candidate."
+            ),
+            _ => text!(
+                "In each new term, a node must vote for the first candidate whose log is at least as \
+                 up to date as its own. The later last term wins, and length matters only if those \
+                 terms are equal."
+            ),
+        };
+        let disk = || words!("After this step, `node.disk` is {disk}.", disk = short(&step.after.disk));
+        Finding::new(step, fact, rule)
+            .detail(history.outcome(step))
+            .detail(log_ends(candidate, step).unwrap_or_else(disk))
+            .line(history.response(step).map(|it| it.line))
+    })
+}
+
+/// A sentence about the last vote that a node refused because of the candidate's log.
+fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
+    history.onward(from).rev().find_map(|step| {
+        let candidate = history
+            .candidate(step)
+            .filter(|it| it.after.log.last() < step.after.log.last() && refuses(history, step))?;
+        Some(words!(
+            "At {ms} ms, it refuses to vote for {peer}: {logs}",
+            ms = ms(step),
+            peer = candidate.node,
+            logs = log_ends(candidate, step)?
+        ))
+    })
+}
+
+pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let node = step.node;
+    if !has_elections(history) || history.onward(step).any(|it| it.after.has_timer) || !history.has_time(step)
+    {
+        return None;
+    }
+    let fact = if step.before.leads && !step.after.leads && !step.is_start() {
+        words!("{node} steps down as the leader, and has no timer running from then on.", node)
+    } else if step.is_start() {
+        words!("{node} starts without setting a timer.", node)
+    } else {
+        words!("{node} is left with no timer running.", node)
+    };
+    let rule = if step.after.leads {
+        HEARTBEATS
+    } else {
+        text!("Every follower and candidate must have an election timer running.")
+    };
+    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(last_refusal(history, step)))
+}
+
+/// An election although the term has a leader whose messages were not lost.
+pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, term) = (step.node, step.before.term);
+    if !matches!(step.input, Input::Timer { is_manual: false, .. }) || step.after.term <= term {
+        return None;
+    }
+    if step.before.leads {
+        let fact = words!("{node} starts an election, although it is the leader of term {term}.", node, term);
+        let rule = text!("A leader must stop its election timer and send heartbeats instead.");
+        return Some(Finding::new(step, fact, rule).detail(history.trigger(step)));
+    }
+    let elected = *history.wins.iter().rfind(|it| it.after.term == term && it.index < step.index)?;
+    let peer = elected.node;
+    let heard = history.earlier(step).find(|it| history.leader(it).is_some_and(|it| it.after.term == term));
+    if let Some(heard) = heard.filter(|it| ms(step) - ms(it) < GRACE_MS / 2) {
+        let fact = words!(
+            "{node} starts an election only {ms} ms after it received {message} from its leader \
+             {peer}.",
+            node,
+            ms = ms(step) - ms(heard),
+            message = quoted(heard.message()?),
+            peer
+        );
+        let rule = text!(
+            "Each message from the current leader must restart the election timeout, which must \
+             be longer than the heartbeat interval."
+        );
+        return Some(Finding::new(step, fact, rule));
+    }
+    let sent =
+        history.between(elected, step).filter(|it| it.sent_to(node).is_some()).last().unwrap_or(elected);
+    let next = history.onward(elected).find(|it| it.index > step.index)?;
+    (next.before.leads
+        && !next.is_start()
+        && ms(next) < ms(step) + GRACE_MS
+        && ms(step) - ms(sent) > GRACE_MS)
+        .then(|| {
+            let fact = words!(
+                "{node} starts an election, and its leader {peer} has sent it nothing since {ms} ms.",
+                node,
+                peer,
+                ms = ms(sent)
+            );
+            Finding::new(step, fact, HEARTBEATS)
+        })
+}
+
+/// The last attempt at an election in a run that ends without a leader.
+pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
+    if !has_elections(history)
+        || !matches!(step.input, Input::Timer { .. })
+        || !is_after_last_win(history, step)
+    {
+        return None;
+    }
+    let (node, term) = (step.node, step.after.term);
+    let start = text!(
+        "When its election timeout expires, a node must move to the next term, show it and \
+         request votes."
+    );
+    let Some(campaign) = history.campaigns.iter().rfind(|it| history.has_time(it)) else {
+        let fact = words!("{node} stays in term {term} when its timer fires.", node, term);
+        return history
+            .campaigns
+            .is_empty()
+            .then(|| Finding::new(step, fact, start).detail(history.trigger(step)));
+    };
+    if campaign.index != step.index || last.any(|it| it.after.leads) {
+        return None;
+    }
+    if step.sent.is_empty() {
+        return Some(Finding::new(
+            step,
+            words!("{node} moves to term {term} but sends no messages.", node, term),
+            start,
+        ));
+    }
+    let is_asked =
+        |it: &&Step| it.node != node && history.candidate(it).is_some_and(|it| it.index == step.index);
+    let voter =
+        history.all().filter(is_asked).min_by_key(|it| history.response(it).and_then(Sent::verdict))?;
+    let fact = words!("{node} starts an election in term {term} and does not win it.", node, term);
+    Some(match history.campaign(voter) {
+        Some(rival) => Finding::new(
+            step,
+            fact,
+            text!("Election timeouts must be random, so that votes are not split repeatedly."),
+        )
+        .detail(words!(
+            "{peer} starts its own election at {ms} ms.",
+            peer = rival.node,
+            ms = ms(rival)
+        )),
+        None => Finding::new(
+            step,
+            fact,
+            text!(
+                "A connected quorum must elect a leader, so each of its nodes must keep voting and \
+                 starting elections."
+            ),
+        )
+        .detail(words!("{peer} receives the request.", peer = voter.node))
+        .detail(history.outcome(voter))
+        .detail(log_ends(step, voter)),
+    })
+}
+
+/// The line that sends the most messages in response to other messages, if such messages far outnumber the rest.
+pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
+    let mut lines = BTreeMap::new();
+    for step in history.all().filter(|it| history.sender(it).is_some_and(|it| it.message().is_some())) {
+        for sent in &step.sent {
+            let (count, last) = lines.entry(sent.line).or_insert((0, (step, sent)));
+            (*count, *last) = (*count + 1, (step, sent));
+        }
+    }
+    let (count, (step, sent)) = lines.into_values().max_by_key(|(count, _)| *count)?;
+    (count * 4 > history.all().count()).then(|| {
+        let fact = words!(
+            "{node} sends {message} from a line that has sent at least {count} messages.",
+            node = step.node,
+            message = quoted(sent),
+            count
+        );
+        let rule = text!("Messages must not trigger each other endlessly.");
+        Finding::new(step, fact, rule).detail(history.trigger(step)).line(sent.line)
+    })
+}
