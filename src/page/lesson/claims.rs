@@ -1,7 +1,7 @@
 //! The claims about the run: shown beside the checks, edited in the lesson.
 
 use crate::controls::icons::{Icon, icon};
-use crate::controls::input_value;
+use crate::controls::{Picker, input_value};
 use crate::host::sliced::{run_key, use_sliced};
 use crate::host::{ByAddress, PanelProps};
 use crate::words::{self, lesson, say};
@@ -149,10 +149,29 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
         let title = claim.text_at(scenario.0.spec(), &scenario.0.sites).get(lang).to_owned();
         html! { <button key={shown.clone()} class="text-button" type="button" {title} onclick={take}><code>{ shown }</code></button> }
     });
+    let properties = host.read(|session| scenario.0.property_claims(session.run()));
+    let label = lesson::CLAIM_PROPERTY.get(lang);
+    let option = |claim: &Claim| words::capital(claim.text(scenario.0.spec()).get(lang)).into();
+    let options: Vec<AttrValue> =
+        std::iter::once(label.into()).chain(properties.iter().map(option)).collect();
+    let chosen =
+        properties.iter().position(|claim| claim.to_json(&scenario.0) == *typed).map_or(0, |at| at + 1);
+    let on_pick = {
+        let (typed, scenario) = (typed.setter(), scenario.clone());
+        Callback::from(move |option: usize| {
+            if let Some(claim) = option.checked_sub(1).and_then(|option| properties.get(option)) {
+                typed.set(claim.to_json(&scenario.0));
+            }
+        })
+    };
     html! {
         <>
             <p class="hint">{ words::CLAIMS_HELP.get(lang) }</p>
             <ul class="checks claims">{ for lines }</ul>
+            <div class="condition unchosen">
+                <span aria-hidden="true">{ options[chosen].clone() }</span>
+                <Picker {label} options={options.clone()} {chosen} {on_pick} />
+            </div>
             <form class="claim-form" {onsubmit}>
                 <input type="text" class="text-box" aria-label={words::CLAIM_NEW.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={(*typed).clone()} {oninput} />
                 <button class="btn" type="submit" disabled={typed.trim().is_empty()}>

@@ -149,15 +149,16 @@ fn Conditions(props: &ConditionsProps) -> Html {
             census.take_if(|census| census.advance(session.first().run()))
         }))
     });
-    let (open, nodes) = host.read(|session| {
+    let (open, properties, nodes) = host.read(|session| {
         let (scenario, run) = (session.scenario(), session.first().run());
         let open = census.as_ref().map(|census| scenario.open_claims(census, run, session.frame().at));
-        (open.unwrap_or_default(), scenario.instances())
+        (open.unwrap_or_default(), scenario.property_claims(run), scenario.instances())
     });
     let others: Rc<[Claim]> = open.iter().filter(|other| !goal.claims.contains(other)).copied().collect();
-    // "Nothing is violated" is true from the start, but useful as an additional claim.
-    let clean = Some(Claim::CLEAN).filter(|clean| !goal.claims.contains(clean) && !open.contains(clean));
-    let further: Rc<[Claim]> = others.iter().copied().chain(clean).collect();
+    // A claim about properties that is true from the start is still useful as an additional condition.
+    let met = std::iter::once(Claim::CLEAN).chain(properties);
+    let met = met.filter(|claim| !goal.claims.contains(claim) && !open.contains(claim));
+    let further: Rc<[Claim]> = others.iter().copied().chain(met).collect();
     // An additional row adds a claim.
     let count = CLAIMS_MAX.min(goal.claims.len() + 1);
     let rows = (0..count).map(|row| {
@@ -243,9 +244,20 @@ fn Condition(props: &ConditionProps) -> Html {
                 </div>
                 { for remove }
             </div>
+            if let Some(meaning) = claim.and_then(|claim| meaning(claim, lang)) { <p class="hint">{ meaning }</p> }
             { for bounds }
         </li>
     }
+}
+
+/// Defines the property that a condition names, or warns that any property will do.
+fn meaning(claim: &Claim, lang: Lang) -> Option<String> {
+    if matches!(claim.what, What::Violated(None) | What::Stuck(None)) && claim.at_least > 0 {
+        return Some(texts::TASK_ANY_PROPERTY.get(lang).to_owned());
+    }
+    let property = claim.what.property()?;
+    let values = [("name", property.name.get(lang)), ("statement", property.statement.get(lang))];
+    Some(say(texts::TASK_PROPERTY, lang, &values))
 }
 
 #[derive(Clone, PartialEq, Properties)]

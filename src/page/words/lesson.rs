@@ -46,6 +46,9 @@ super::words! {
     TASK_AND: "Add a condition";
     TASK_AND_REMOVE: "Remove condition {n}";
     TASK_FROM: "Only conditions that are not yet met are listed. Choose one, then adjust its values.";
+    TASK_PROPERTY: "“{name}” means that {statement}.";
+    TASK_ANY_PROPERTY: "This condition does not say which property must fail. To require a specific one, choose it by name.";
+    CLAIM_PROPERTY: "Choose a property";
     TASK_PLACE: "where";
     TASK_ANYWHERE: "Any node";
     TASK_EVERYWHERE: "Every node";

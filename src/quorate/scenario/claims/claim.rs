@@ -276,6 +276,22 @@ impl What {
         }
     }
 
+    /// The property or milestone that it names, if any.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn property(self) -> Option<&'static PropertyWord> {
+        match self {
+            Self::Violated(word) | Self::Stuck(word) => word,
+            Self::Reached(word) => Some(word),
+            Self::Role { .. }
+            | Self::Rule { .. }
+            | Self::Decided { .. }
+            | Self::Fault { .. }
+            | Self::Hand(_)
+            | Self::Answered { .. } => None,
+        }
+    }
+
     /// The same as [`Self::node`], to change it.
     pub(in crate::scenario) const fn node_mut(&mut self) -> Option<&mut NodeId> {
         match self {

@@ -113,7 +113,18 @@ impl Scenario {
     #[must_use]
     pub fn open_claims(&self, census: &Census, run: &dyn Cluster, from: Time) -> Vec<Claim> {
         let mut claims = self.goal_claims(from);
-        claims.retain(|claim| !claim.is_true(census, run));
+        claims.retain(|claim| is_checked(claim, run) && !claim.is_true(census, run));
+        claims
+    }
+
+    /// For each safety or liveness property that `run` checks, the claims that it fails and that it never fails.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn property_claims(&self, run: &dyn Cluster) -> Vec<Claim> {
+        let mut claims = self.goal_claims(Time(0));
+        claims.retain(|claim| {
+            matches!(claim.what, What::Violated(Some(_)) | What::Stuck(Some(_))) && is_checked(claim, run)
+        });
         claims
     }
 
@@ -121,7 +132,13 @@ impl Scenario {
     #[must_use]
     pub fn goal_claims(&self, from: Time) -> Vec<Claim> {
         let leads = |claim: &Claim| if let What::Role { role, .. } = claim.what { Some(role) } else { None };
-        let mut claims = Claim::examples(self.entry, Time(self.duration.0));
+        // Named properties come before "a property is violated", which any violation satisfies.
+        let named = |kind| properties(self.entry, kind).into_iter().map(Some);
+        let failures = named(PropertyKind::Always)
+            .map(What::Violated)
+            .chain(named(PropertyKind::Eventually).map(What::Stuck));
+        let mut claims: Vec<Claim> = failures.map(Claim::once).collect();
+        claims.extend(Claim::examples(self.entry, Time(self.duration.0)));
         let role = claims.iter().find_map(leads);
         let leader = |node: NodeId| Some(Claim::once(What::Role { role: role?, node: Some(node) }));
         claims.extend(self.nodes().take(NAMED_MAX).filter_map(leader));
@@ -145,6 +162,13 @@ impl Scenario {
         });
         either.collect()
     }
+}
+
+/// Whether a run checks the property that a claim names, if any. Settings and Byzantine nodes can disable a check.
+fn is_checked(claim: &Claim, run: &dyn Cluster) -> bool {
+    let (What::Violated(Some(word)) | What::Stuck(Some(word))) = claim.what else { return true };
+    run.standings().iter().any(|standing| standing.word.id == word.id)
+        && !run.undecided().iter().any(|check| check.is_skipped() && check.property.id == word.id)
 }
 
 #[cfg(test)]
