@@ -1,7 +1,8 @@
 //! The book's table of real systems agrees with the gallery and its search.
 
+use quorate::lookup::{named_system, search};
 use quorate::model::Lang;
-use quorate::scenario::{find, nearest};
+use quorate::scenario::find;
 
 const TABLES: [(Lang, &str); 2] = [
     (Lang::En, include_str!("../../docs/book/en/systems.md")),
@@ -26,7 +27,8 @@ fn searching_for_a_system_finds_its_story() {
         for (system, title, id) in rows(page) {
             let scenario = find(id).unwrap_or_else(|| panic!("no scenario {id}"));
             assert!(scenario.is_about(system) && !scenario.story.is_empty(), "{system}: {id}");
-            assert_eq!(nearest(system).map(|(name, story)| (name, &*story.id)), Some((system, id)));
+            assert_eq!(search(system, lang)[0].name, id, "{system}");
+            assert_eq!(named_system(system, scenario), Some(system));
             assert_eq!(scenario.title.get(lang), title, "{system}");
         }
     }
@@ -41,7 +43,7 @@ fn both_languages_list_the_same_systems_and_stories() {
 
 #[test]
 fn a_system_is_known_by_its_first_five_letters() {
-    let named = |search| nearest(search).map(|(name, _)| name);
+    let named = |query| named_system(query, find(&search(query, Lang::En).first()?.name)?);
     assert_eq!(
         [named("postgres failover"), named("consensus"), named("red")],
         [Some("PostgreSQL"), None, None]

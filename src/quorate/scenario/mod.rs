@@ -78,7 +78,7 @@ pub(crate) use format::slip;
 pub use gallery::{find, gallery, read};
 pub use limits::*;
 pub use parameter::Parameter;
-pub use paths::{Path, nearest};
+pub use paths::Path;
 pub(crate) use picture::hides_an_id;
 pub use picture::{Staging, View};
 pub use published::PUBLISHED;

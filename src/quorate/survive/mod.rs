@@ -39,8 +39,9 @@ pub(crate) use answer::{assumptions, with_notes};
 pub use import::import_files;
 pub use import::{Imported, import, is_cluster};
 pub(crate) use links::from_link;
+pub(crate) use links::FAMILY;
 #[cfg(feature = "cli")]
-pub(crate) use links::{FAMILY, named};
+pub(crate) use links::named;
 pub use links::{from_address, from_json};
 pub use model::analysis::Assumption;
 pub use model::{

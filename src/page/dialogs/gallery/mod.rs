@@ -6,11 +6,11 @@ mod thumb;
 
 use crate::controls::{Dialog, book};
 use crate::host::{PanelProps, Shown, storage};
-use crate::script::COURSE;
 use crate::words::in_a_minute;
 use crate::words::{self, say};
-use quorate::model::{Lang, Text};
-use quorate::scenario::{Path, Scenario, gallery, nearest};
+use quorate::lookup::{self, Item, Kind};
+use quorate::model::Lang;
+use quorate::scenario::{Path, Scenario, gallery};
 use quorate::session::Action;
 use quorate::survive::System;
 use quorate::tell::first_sentence;
@@ -49,42 +49,13 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
             }
         })
     };
-    let mut found: Vec<_> =
-        gallery().iter().map(|(_, scenario)| scenario).filter(|it| it.is_about(&search)).collect();
-    // The story that is nearest to a named system comes first, then its protocol's; then introductions, and those whose
-    // own text has the words.
-    let system = nearest(&search);
-    let distance =
-        |it: &Scenario| system.map(|(_, story)| (it.id != story.id, it.entry.id != story.entry.id));
-    let sought = search.trim().to_lowercase();
-    let is_silent = |it: &Scenario| !it.text.get(lang).to_lowercase().contains(&sought);
-    found.sort_by_cached_key(|it| (distance(it), in_a_minute(it, lang).is_none(), is_silent(it)));
-    let count = match found.len() {
-        0 => words::GALLERY_NONE.get(lang).to_owned(),
-        n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
-    };
+    let found =
+        use_memo(((*search).clone(), lang, gallery().len()), |(query, lang, _)| lookup::search(query, *lang));
     let shown = if search.trim().is_empty() {
         let course = crate::script::cards(&props.panel.host, &props.on_close, lang);
         html! { <div key="shelves">{ start(props) }{ shelves(props) }{ course }{ cluster(props) }</div> }
     } else {
-        let search = search.trim().to_lowercase();
-        let is_meant = |word: &str| search.contains(word) || search.len() > 4 && word.starts_with(&search);
-        let is_named = |system: &System| system.id().split('-').any(is_meant);
-        let has = |text: &Text| text.get(lang).to_lowercase().contains(&search);
-        let course =
-            COURSE.iter().any(has).then(|| crate::script::cards(&props.panel.host, &props.on_close, lang));
-        let is_cluster =
-            System::ALL.iter().any(is_named) || [words::SHELF_CLUSTER, words::SURVIVE].iter().any(has);
-        let has_shelf = is_cluster || course.is_some();
-        html! {
-            <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
-                if is_cluster { { cluster(props) } }
-                { for course }
-                <p role="status" hidden={has_shelf && found.is_empty()}>{ count }</p>
-                { for system.map(|(name, story)| nearest_to(name, story, lang)) }
-                <ul class="gallery-cards">{ for found.iter().map(|it| card(props, it.title.get(lang), it, it)) }</ul>
-            </section>
-        }
+        results(props, &search, &found)
     };
     html! {
         <Dialog title={words::GALLERY_TITLE.get(lang)} {lang} wide=true on_close={props.on_close.clone()}>
@@ -103,6 +74,43 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
             </div>
             { shown }
         </Dialog>
+    }
+}
+
+/// The search results. Exercises and clusters appear as their shelves, which come first if they match best.
+fn results(props: &GalleryProps, query: &str, found: &[Item]) -> Html {
+    let (lang, query) = (props.panel.lang, query.trim().to_lowercase());
+    let scenario = |item: &Item| if let Kind::Scenario(it) = item.kind { Some(it) } else { None };
+    let scenarios: Vec<&Scenario> = found.iter().filter_map(scenario).collect();
+    let is_meant = |word: &str| query.contains(word) || query.len() > 4 && word.starts_with(&query);
+    let cluster_rank = if System::ALL.iter().any(|system| system.id().split('-').any(is_meant)) {
+        Some(0)
+    } else {
+        found.iter().position(|item| matches!(item.kind, Kind::Cluster(_)))
+    };
+    let course_rank = found.iter().position(|item| matches!(item.kind, Kind::Exercise));
+    let shelves = |is_first: bool| {
+        let is_here = |rank: &usize| (*rank == 0) == is_first;
+        let course = course_rank
+            .filter(is_here)
+            .map(|_| crate::script::cards(&props.panel.host, &props.on_close, lang));
+        cluster_rank.filter(is_here).map(|_| cluster(props)).into_iter().chain(course).collect::<Html>()
+    };
+    let count = match scenarios.len() {
+        0 => words::GALLERY_NONE.get(lang).to_owned(),
+        n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
+    };
+    let nearest = scenarios
+        .first()
+        .and_then(|story| Some(nearest_to(lookup::named_system(&query, story)?, story, lang)));
+    html! {
+        <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
+            <div>{ shelves(true) }</div>
+            <p role="status" hidden={cluster_rank.or(course_rank).is_some() && scenarios.is_empty()}>{ count }</p>
+            <div>{ nearest }</div>
+            <ul class="gallery-cards">{ for scenarios.iter().map(|it| card(props, it.title.get(lang), it, it)) }</ul>
+            <div>{ shelves(false) }</div>
+        </section>
     }
 }
 

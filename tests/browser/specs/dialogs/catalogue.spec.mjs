@@ -33,6 +33,12 @@ test("the search knows people's words, and offers the table of a system that it 
     await dialog(page).getByRole("searchbox").fill(words);
     await expect(found.getByRole("listitem").first()).toContainText(protocol);
   }
+  for (const [words, title] of [["CAP theorem", "CAP:"], ["共享内存", "Why reads write back"], ["paxso", "The second proposer"], ["leader election", "The first election"]]) {
+    await dialog(page).getByRole("searchbox").fill(words);
+    await expect(found.getByRole("button").first()).toContainText(title);
+  }
+  await dialog(page).getByRole("searchbox").fill("xyzzy");
+  await expect(found.getByRole("status")).toContainText("No results.");
   await dialog(page).getByRole("searchbox").fill("HDFS");
   await expect(found).toContainText("The closest match for HDFS is “Losing the last in-sync replica”.");
   await dialog(page).getByRole("searchbox").fill("Spanner");

@@ -1,0 +1,116 @@
+//! An inverted index of passages, and the ranking of the items that they describe.
+
+use super::query::{Dictionary, Query, Reading, Word};
+use super::text::{self, is_chinese};
+use std::collections::BTreeMap;
+
+/// The least weight of a label, which is a passage that names an item or its topic.
+pub(super) const LABEL: f64 = 6.0;
+/// The share of a query that complete labels must cover if the rest of the query does not match.
+const NAMED_LEAST: f64 = 0.33;
+/// The share of the best score that such a partial match must reach.
+const PARTIAL_LEAST: f64 = 0.6;
+/// The same for a full match. This drops passing mentions when other items are about the query.
+const FULL_LEAST: f64 = 0.06;
+
+/// A text that describes some items.
+struct Passage {
+    /// The position of each item, and the weight of the text for that item.
+    items: Vec<(usize, f64)>,
+    /// The number of distinct terms.
+    terms: usize,
+}
+
+#[derive(Default)]
+pub(super) struct Index {
+    pub words: Dictionary,
+    passages: Vec<Passage>,
+    /// The passages that contain each term.
+    postings: BTreeMap<String, Vec<usize>>,
+}
+
+/// How well an item matches one unit of a query.
+#[derive(Clone, Copy, Default)]
+struct Match {
+    strength: f64,
+    /// Whether the unit is part of a label that the query contains completely.
+    is_named: bool,
+}
+
+impl Index {
+    pub(super) fn add(&mut self, passage: &str, items: &[(usize, f64)]) {
+        let (id, mut terms) = (self.passages.len(), 0);
+        let is_in_label = items.iter().any(|(_, weight)| *weight >= LABEL);
+        for word in text::words(passage) {
+            let cached = self.words.get(&word).map(|known| vec![known.term.clone()]);
+            for term in cached.unwrap_or_else(|| text::terms(&word)) {
+                let spelling = if term.starts_with(is_chinese) { &term } else { &word };
+                let new = || Word { term: term.clone(), is_in_label };
+                self.words.entry(spelling.clone()).or_insert_with(new).is_in_label |= is_in_label;
+                let passages = self.postings.entry(term).or_default();
+                if passages.last() != Some(&id) {
+                    passages.push(id);
+                    terms += 1;
+                }
+            }
+        }
+        self.passages.push(Passage { items: items.to_vec(), terms });
+    }
+
+    /// Returns the score of each item, which is 0 if it does not match. Units that match few items count more.
+    pub(super) fn scores(&self, query: &Query, items: usize) -> Vec<f64> {
+        let matches = self.matches(query, items);
+        let importance = |(unit, size): (usize, &f64)| {
+            let matching = matches.iter().filter(|units| units[unit].strength > 0.0).count();
+            size * libm::log(4.0 + items as f64 / (4 + matching) as f64)
+        };
+        let importance: Vec<f64> = query.sizes.iter().enumerate().map(importance).collect();
+        let score = |units: &Vec<Match>| {
+            let covered = share(query, |unit| units[unit].strength > 0.0);
+            let named = share(query, |unit| units[unit].is_named);
+            let sum: f64 = units.iter().zip(&importance).map(|(unit, factor)| unit.strength * factor).sum();
+            if covered >= 1.0 {
+                (sum, FULL_LEAST)
+            } else {
+                (if named >= NAMED_LEAST { sum * covered } else { 0.0 }, PARTIAL_LEAST)
+            }
+        };
+        let scores: Vec<_> = matches.iter().map(score).collect();
+        let best = scores.iter().map(|(score, _)| *score).fold(0.0, f64::max);
+        scores.into_iter().map(|(score, least)| if score >= least * best { score } else { 0.0 }).collect()
+    }
+
+    /// Finds each item's best match for each unit. A passage counts more, the more it and the query cover each other.
+    fn matches(&self, query: &Query, items: usize) -> Vec<Vec<Match>> {
+        let mut hits: Vec<Vec<&Reading>> = vec![Vec::new(); self.passages.len()];
+        for reading in &query.readings {
+            for passage in self.postings.get(&reading.term).into_iter().flatten() {
+                hits[*passage].push(reading);
+            }
+        }
+        let mut matches = vec![vec![Match::default(); query.sizes.len()]; items];
+        for (passage, readings) in self.passages.iter().zip(&hits).filter(|(_, hits)| !hits.is_empty()) {
+            let is_first = |at: &usize| readings[..*at].iter().all(|other| other.term != readings[*at].term);
+            let terms = (0..readings.len()).filter(is_first).count();
+            let of_passage = terms as f64 / passage.terms as f64;
+            let of_query = share(query, |unit| readings.iter().any(|reading| reading.units.contains(&unit)));
+            let fit = (1.0 + of_passage * of_passage) * (1.0 + of_query);
+            for (item, weight) in &passage.items {
+                for reading in readings {
+                    for best in &mut matches[*item][reading.units.clone()] {
+                        best.strength = best.strength.max(weight * fit * reading.confidence);
+                        best.is_named |=
+                            *weight >= LABEL && terms == passage.terms && reading.confidence >= 1.0;
+                    }
+                }
+            }
+        }
+        matches
+    }
+}
+
+/// The share of a query that the selected units make up.
+fn share(query: &Query, is_selected: impl Fn(usize) -> bool) -> f64 {
+    let selected = query.sizes.iter().enumerate().filter(|(unit, _)| is_selected(*unit));
+    selected.map(|(_, size)| size).sum::<f64>() / query.sizes.iter().sum::<f64>().max(f64::MIN_POSITIVE)
+}

@@ -1,0 +1,91 @@
+//! Ranked text search over the built-in scenarios, for the gallery and `quorate list`.
+//!
+//! `corpus` collects the texts of each item, `text` splits them into terms, and `index` stores and ranks them.
+//! `query` lists the terms that the typed words may stand for. All languages are searched at once.
+//!
+//! To make a scenario findable under another name, add that name to `topics.list`.
+
+mod corpus;
+mod index;
+mod query;
+mod text;
+
+use crate::catalogue::NEAREST;
+use crate::model::Lang;
+use crate::scenario::{Scenario, exercises, gallery};
+use crate::survive::{FAMILY, READY, Ready};
+use index::Index;
+use query::Query;
+use std::sync::OnceLock;
+
+/// Something that can be opened by name.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Item {
+    /// The name on the command line and in links.
+    pub name: String,
+    /// The title.
+    pub title: &'static str,
+    /// What the name opens.
+    pub kind: Kind,
+}
+
+/// The kinds of items.
+#[derive(Clone, Copy, Debug)]
+pub enum Kind {
+    /// A gallery scenario.
+    Scenario(&'static Scenario),
+    /// A programming exercise or its solution.
+    Exercise,
+    /// An example cluster.
+    Cluster(&'static Ready),
+}
+
+/// Returns all items in menu order, which is the same in every language.
+#[must_use]
+pub fn items(lang: Lang) -> Vec<Item> {
+    let scenarios =
+        gallery().iter().map(|(name, it)| ((*name).to_owned(), it.title.get(lang), Kind::Scenario(it)));
+    scenarios
+        .chain(exercises::names(lang).map(|(name, title)| (name, title, Kind::Exercise)))
+        .chain(READY.iter().map(|it| (format!("{FAMILY}{}", it.id), it.name.get(lang), Kind::Cluster(it))))
+        .map(|(name, title, kind)| Item { name, title, kind })
+        .collect()
+}
+
+/// Returns the items that match a query, the best first. An item whose name or title contains the query always matches.
+#[must_use]
+pub fn search(query: &str, lang: Lang) -> Vec<Item> {
+    static INDEX: OnceLock<Index> = OnceLock::new();
+    let (query, items) = (query.trim().to_lowercase(), items(lang));
+    if query.is_empty() {
+        return items;
+    }
+    // The page has no gallery until all protocols are loaded, and an incomplete index must not be cached.
+    if gallery().is_empty() {
+        return Vec::new();
+    }
+    let index = INDEX.get_or_init(corpus::index);
+    let scores = index.scores(&Query::read(&query, &index.words), items.len());
+    let mut found = Vec::new();
+    for (item, score) in items.into_iter().zip(scores) {
+        let title = item.title.to_lowercase();
+        if item.name == query || title == query {
+            found.push((f64::INFINITY, item));
+        } else if score > 0.0 || item.name.contains(&query) || title.contains(&query) {
+            found.push((score, item));
+        }
+    }
+    found.sort_by(|one, other| other.0.total_cmp(&one.0));
+    found.into_iter().map(|(_, item)| item).collect()
+}
+
+/// Returns the real system that a query names or begins to name, if `story` is the closest match for that system.
+#[must_use]
+pub fn named_system(query: &str, story: &Scenario) -> Option<&'static str> {
+    let words = text::words(query);
+    let is_named = |system: &&str| {
+        words.iter().any(|word| word.len() >= system.len().min(5) && system.to_lowercase().starts_with(word))
+    };
+    NEAREST.iter().filter(|(_, id)| *id == story.id).map(|(system, _)| *system).find(is_named)
+}

@@ -1,0 +1,143 @@
+//! Finds the terms that a query may stand for, allowing for typos, unfinished words, and missing or extra spaces.
+
+use super::text::{self, is_chinese};
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// The number of characters of a query that are read.
+const LENGTH_MAX: usize = 200;
+/// The most words that are joined into one, or that one word is split into.
+const COMPOUND_MAX: usize = 4;
+/// The confidence in a completed or corrected word.
+const GUESS: f64 = 0.6;
+
+/// A word or a pair of Chinese characters that occurs in the index.
+pub(super) struct Word {
+    pub term: String,
+    /// Whether it occurs in a label. Only these words are used as corrections, so that unrelated queries find nothing.
+    pub is_in_label: bool,
+}
+
+pub(super) type Dictionary = BTreeMap<String, Word>;
+
+/// A term that some units of a query may stand for.
+pub(super) struct Reading {
+    pub term: String,
+    pub units: Range<usize>,
+    pub confidence: f64,
+}
+
+/// A query as a sequence of units, which are words and Chinese characters.
+#[derive(Default)]
+pub(super) struct Query {
+    /// The size of each unit in words. A Chinese character counts as half a word.
+    pub sizes: Vec<f64>,
+    pub readings: Vec<Reading>,
+}
+
+impl Query {
+    pub(super) fn read(typed: &str, known: &Dictionary) -> Self {
+        let mut words = Vec::new();
+        for word in text::words(&typed.chars().take(LENGTH_MAX).collect::<String>()) {
+            // A compound such as "splitbrain" is split unless it is more likely a typo.
+            let may_split = word.is_ascii() && (is_known(&word, known) || guesses(&word, known).is_empty());
+            let parts = may_split.then(|| split(&word, COMPOUND_MAX, known)).flatten();
+            words.extend(parts.unwrap_or_else(|| vec![word]));
+        }
+        let (mut query, mut starts) = (Self::default(), Vec::new());
+        for (last, word) in words.iter().enumerate() {
+            starts.push(query.sizes.len());
+            query.push(word, known);
+            // "request vote" also stands for "RequestVote".
+            for first in (last + 1).saturating_sub(COMPOUND_MAX)..last {
+                let joined = words[first..=last].concat();
+                if joined.is_ascii() {
+                    query.add(text::terms(&joined), starts[first]..query.sizes.len(), 1.0);
+                }
+            }
+        }
+        query
+    }
+
+    fn push(&mut self, word: &str, known: &Dictionary) {
+        let (start, terms) = (self.sizes.len(), text::terms(word));
+        let Some(first) = terms.first() else { return };
+        if first.starts_with(is_chinese) {
+            self.sizes.extend(word.chars().map(|_| 0.5));
+        } else {
+            self.sizes.push(1.0);
+        }
+        let end = self.sizes.len();
+        for (unit, term) in (start..).zip(terms) {
+            self.add(vec![term], unit..end.min(unit + 2), 1.0);
+        }
+        if end == start + 1 {
+            self.add(guesses(word, known), start..end, GUESS);
+        }
+    }
+
+    fn add(&mut self, terms: Vec<String>, units: Range<usize>, confidence: f64) {
+        self.readings.extend(terms.into_iter().map(|term| Reading {
+            term,
+            units: units.clone(),
+            confidence,
+        }));
+    }
+}
+
+/// Whether some form of a word is indexed, or the word is ignored.
+fn is_known(word: &str, known: &Dictionary) -> bool {
+    text::terms(word).iter().all(|term| known.values().any(|other| other.term == *term))
+}
+
+/// The terms of the words that complete `word` or, if there are none and it is unknown, that correct it.
+fn guesses(word: &str, known: &Dictionary) -> Vec<String> {
+    let select = |fits: &dyn Fn(&str, &Word) -> bool| -> Vec<String> {
+        known.iter().filter(|(text, it)| fits(text, it)).map(|(_, it)| it.term.clone()).collect()
+    };
+    if !word.is_ascii() {
+        return select(&|other, _| other.contains(word));
+    }
+    if is_known(word, known) {
+        return select(&|other, it| word.len() > 4 && it.is_in_label && other.starts_with(word));
+    }
+    let mut found = select(&|other, _| other.starts_with(word));
+    for edits in 1..=(word.len() / 4).min(2) {
+        if found.is_empty() {
+            found = select(&|other, it| it.is_in_label && is_typo(word, other, edits));
+        }
+    }
+    found
+}
+
+/// Whether `typed` is a plausible misspelling of `word`. Replacing a letter of a short word usually gives another word.
+fn is_typo(typed: &str, word: &str, edits: usize) -> bool {
+    let has_no_other_letters = || typed.chars().all(|letter| word.contains(letter));
+    word.len() > 3
+        && typed.len().abs_diff(word.len()) <= edits
+        && (typed.len() > 6 || typed.bytes().next() == word.bytes().next())
+        && (typed.len() > 4 || has_no_other_letters())
+        && strsim::osa_distance(typed, word) <= edits
+}
+
+/// Splits an ASCII word into two to `most` words that occur in labels. The last may be an ignored word instead.
+fn split(word: &str, most: usize, known: &Dictionary) -> Option<Vec<String>> {
+    let is_part = |part: &str| {
+        let is_long = part.len() > 2 || part.parse::<u8>().is_ok() && word.parse::<u64>().is_err();
+        is_long && known.get(part).is_some_and(|it| it.is_in_label)
+    };
+    if most < 2 || known.get(word).is_some_and(|it| it.is_in_label) {
+        return None;
+    }
+    (1..word.len()).rev().map(|at| word.split_at(at)).filter(|(head, _)| is_part(head)).find_map(
+        |(head, tail)| {
+            let mut parts = if is_part(tail) || tail.len() > 2 && text::terms(tail).is_empty() {
+                vec![tail.to_owned()]
+            } else {
+                split(tail, most - 1, known)?
+            };
+            parts.insert(0, head.to_owned());
+            Some(parts)
+        },
+    )
+}

@@ -1,0 +1,74 @@
+//! The search of the gallery and of `quorate list`.
+
+use quorate::lookup::{items, search};
+use quorate::model::Lang;
+
+fn names(query: &str, lang: Lang) -> Vec<String> {
+    search(query, lang).into_iter().map(|item| item.name).collect()
+}
+
+#[test]
+fn the_best_answer_comes_first_in_either_language() {
+    let mut misses = Vec::new();
+    for line in include_str!("queries.list").lines().filter(|line| !line.starts_with('#')) {
+        let (answer, queries) = line.split_once(": ").expect("an answer and its queries");
+        for (query, lang) in queries.split(", ").flat_map(|query| [(query, Lang::En), (query, Lang::Zh)]) {
+            let first = names(query, lang).into_iter().next().unwrap_or_default();
+            if !first.starts_with(answer) {
+                misses.push(format!("{query}: {first} instead of {answer}"));
+            }
+        }
+    }
+    assert!(misses.is_empty(), "{misses:#?}");
+}
+
+#[test]
+fn unrelated_queries_find_nothing() {
+    let long = "é锟x".repeat(10_000);
+    for query in [
+        "xyzzy",
+        "no such thing",
+        "nothing-of-the-kind",
+        "banana bread",
+        "weather",
+        "今天天气",
+        "?!",
+        "🦀",
+        &long,
+    ] {
+        assert_eq!(names(query, Lang::En), [""; 0], "{query}");
+    }
+}
+
+#[test]
+fn an_acronym_does_not_match_inside_other_words() {
+    let found = names("BASE", Lang::En);
+    assert!(!found.is_empty() && found.iter().all(|name| name.starts_with("version-store/")), "{found:?}");
+}
+
+#[test]
+fn every_item_is_found_by_its_name_and_by_a_fragment_of_its_name_or_title() {
+    for lang in [Lang::En, Lang::Zh] {
+        for item in items(lang) {
+            assert_eq!(names(&item.name, lang)[0], item.name);
+            for text in [&item.name, item.title] {
+                let fragment: String = text.chars().skip(2).take(6).collect();
+                assert!(names(&fragment, lang).contains(&item.name), "{fragment}: {}", item.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn every_topic_leads_to_scenarios_that_exist() {
+    let all = items(Lang::En);
+    let lines = include_str!("../../src/quorate/lookup/topics.list").lines();
+    for name in
+        lines.filter_map(|line| line.strip_prefix('[')).flat_map(|line| line.trim_end_matches(']').split(' '))
+    {
+        assert!(
+            all.iter().any(|item| item.name == name || item.name.starts_with(&format!("{name}/"))),
+            "{name}"
+        );
+    }
+}
