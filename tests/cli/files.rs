@@ -150,11 +150,11 @@ fn a_class_list_is_read_as_it_is_exported() {
          3,9:06,anonymous,,Bo,<1>\n",
         "序号,提交时间,学号,1、你的姓名,2、答案链接\n1,9:00,2601,Ann,<1>\n2,9:05,2601,Ann,<2>\n3,9:06,2602,Bo,<1>\n",
     ] {
-        assert_eq!(
-            graded("exported.csv", list),
-            (0, "✓✓· Ann\n✓·· Bo\n".to_owned(), String::new()),
-            "{list}"
-        );
+        let (code, marks, errors) = graded("exported.csv", list);
+        assert_eq!((code, marks.as_str()), (0, "✓✓· Ann\n✓·· Bo\n"), "{list}");
+        let warnings: Vec<bool> = errors.lines().map(|line| line.contains(": Ann: lines ")).collect();
+        let has_two_rows = list.matches("Ann").count() > 1;
+        assert_eq!(warnings, vec![true; has_two_rows.into()], "{list}{errors}");
     }
 }
 
@@ -189,6 +189,48 @@ fn a_sweep_counts_the_runs_that_leave_a_node_behind() {
     let last: Vec<_> = table.lines().filter_map(|row| row.rsplit(',').next()).collect();
     assert_eq!(last, ["left behind", "1", "1"], "{table}");
     assert!(with_file(&["sweep", "--lines"], "behind.json", document).1.contains(r#""behind":["S3"]"#));
+}
+
+#[test]
+fn students_are_graded_apart_in_adjacent_lists_and_beside_a_quiz_name() {
+    for list in [
+        "Name,Link,Name,Link\nAnn,<1>,Bo,<2>\n",
+        "Monday;;;Tuesday;\nStudent A;Run;;Student B;Run\nAnn;<1>;;;\n;;;Bo;<2>\n",
+        "Link 1,Name 1,Link 2,Name 2\n<1>,Ann,<2>,Bo\n",
+        "学号,姓名,链接,学号,姓名,链接\n1,Ann,<1>,2,Bo,<2>\n",
+        "Quiz name,FullName,Link\nWeek 3,Ann,<1>\nWeek 3,Bo,<2>\n",
+        "exam_id,exam_name,StudentName,Link\n7,Week 3,Ann,<1>\n7,Week 3,Bo,<2>\n",
+    ] {
+        assert_eq!(graded("apart.csv", list), (0, "✓·· Ann\n·✓· Bo\n".to_owned(), String::new()), "{list}");
+    }
+}
+
+#[test]
+fn links_that_are_graded_as_one_student_are_reported() {
+    for (list, warning) in [
+        ("Wei,<1>\nBo,<1>\nWei,<2>\n", ":1: Wei: lines 1, 3 were graded as one student"),
+        ("Lab name,Who,Link\nRaft,Ann,<1>\nRaft,Bo,<2>\n", ":2: Raft: lines 2, 3 were graded as one student"),
+        ("Email,Who,Link\nt@x.org,Ann,<1>\nt@x.org,Bo,<2>\n", "the same ID, “t@x.org”"),
+        ("Ann,<1>,Bo,<2>\n", "If “Bo” is another student"),
+        ("Ann: <1> Bo: <2>\n", "If “Bo” is another student"),
+        ("Name,Link,Partner,Link\nAnn,<1>,Bo,<2>\n", "If “Bo” is another student"),
+        ("Name,Link,Partner,Link\nCy,<1>,,\nAnn,,Bo,<2>\n", "If “Bo” is another student"),
+        ("Name 1,Name 2,Link 1,Link 2\nAnn,Bo,<1>,<2>\n", "If “Bo” is another student"),
+    ] {
+        let (code, _, errors) = graded("merged.csv", list);
+        assert!(code == 0 && errors.contains(warning), "{list}{errors}");
+    }
+}
+
+#[test]
+fn a_failed_script_is_graded_with_the_name_of_the_check() {
+    let (list, check) = ("Ann,#scenario=script/register\n", "Every type of request receives a reply");
+    let grade =
+        |format: &[&str]| with_file(&[&["grade", "script/register"], format].concat(), "code.csv", list);
+    assert_eq!(grade(&[]), (0, format!("· Ann: failed “{check}”\n"), String::new()));
+    assert_eq!(grade(&["--csv"]), (0, "\"Ann\",0\n".to_owned(), format!("quorate: Ann: failed “{check}”\n")));
+    let table = grade(&["--table"]).1;
+    assert!(table.ends_with(&format!(",problems,failed check\nAnn,,,0,0,,,{check}\n")), "{table}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Ctrl-C during `find` and `sweep`.
+//! Ctrl-C during `find`, `sweep` and `grade`.
 #![cfg(all(feature = "cli", target_os = "linux"))]
 
 use serde_json::Value;
@@ -84,6 +84,25 @@ fn sweep_prints_the_runs_so_far() {
     while reader.read_line(&mut lines).expect("a line") > 0 {}
     ended(child);
     assert_eq!(merged("sweep", &lines), Some(2));
+}
+
+#[test]
+fn grade_prints_the_students_graded_so_far_and_marks_the_others() {
+    let solution = quorate::course::EXERCISES[0].solution(quorate::model::Lang::En);
+    let row = |n: usize| {
+        let own = solution.with_script(&format!("{}// {n}", solution.script().expect("code")));
+        format!("Student {n},{}\n", quorate::scenario::to_link(&own.expect("a scenario"), None))
+    };
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("interrupted-class.csv");
+    fs::write(&file, (1..=200).map(row).collect::<String>()).expect("a file");
+    // Waits longer each time, until the first student has been graded.
+    let mut outputs = (0..14).map(|round| {
+        let child = started(&format!("grade script/register {}", file.display()), Stdio::piped());
+        sleep(POLL * (1 << round));
+        interrupted(child)
+    });
+    let marks = outputs.find(|marks| marks.starts_with("✓ Student 1\n")).expect("a grade");
+    assert!(marks.ends_with("? Student 200: not graded (interrupted)\n"), "{marks}");
 }
 
 /// An output that takes nothing more, and its reader.

@@ -1,14 +1,16 @@
 //! Collects a student's work on the open handout, and keeps it: in the learning platform, or else in the browser.
 
 use super::scorm::Lms;
+use super::signing::sign;
 use super::words;
-use crate::host::{Host, Shown, Step, storage};
+use crate::host::{Host, Shown, Step, storage, student};
 use crate::platform::dom;
 use crate::script::homework;
+use crate::words::say;
 use quorate::class::Work;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Answer, Session};
+use quorate::session::{Answer, Session};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
@@ -21,6 +23,10 @@ struct Desk {
     noted: Weak<Scenario>,
     /// Whether the learning platform has refused the last report.
     is_refused: bool,
+    /// Whether neither a platform nor the browser has accepted the latest work.
+    is_unsaved: bool,
+    /// Whether it is the current student's. Other work is neither saved nor merged with saved work.
+    is_own: bool,
 }
 
 /// What the page remembers of handouts.
@@ -38,13 +44,9 @@ pub(super) fn work(host: &Host) -> Option<(Work, bool)> {
     desk.as_ref().map(|desk| (desk.merged(), !desk.is_refused && Lms::find().is_some()))
 }
 
-/// Opens a student's own copy of the open handout.
-pub(super) fn sign(host: &Host, student: &str) {
-    let copy = match homework::work(host) {
-        Some(work) => work.signed(student),
-        None => host.read(|session| session.opened().signed(student)),
-    };
-    host.act(Action::Open(Box::new(copy), None));
+/// Whether the latest work on the open handout could not be saved.
+pub(super) fn is_unsaved(host: &Host) -> bool {
+    host.state::<Handouts>().desk.borrow().as_ref().is_some_and(|desk| desk.is_unsaved)
 }
 
 /// Notes what the student has done since the last call. A handout without a name asks for one, unless it
@@ -62,12 +64,17 @@ pub(crate) fn follow(host: &Host, is_presented: bool) {
         return;
     }
     let state = host.state::<Handouts>();
-    let known =
-        state.desk.take().filter(|desk| Rc::ptr_eq(&desk.handout, &handout) || desk.handout == handout);
-    let before = known.as_ref().map_or_else(|| Work::new(&handout), |desk| desk.work.clone());
-    let mut desk = known.unwrap_or_else(|| Desk::open(host, &handout));
+    let is_own = student::is_working(host);
+    let known = state.desk.take().filter(|desk| {
+        Rc::ptr_eq(&desk.handout, &handout) || is_own && desk.is_own && desk.handout == handout
+    });
+    let before = known.as_ref().filter(|desk| desk.is_own == is_own).map(|desk| desk.work.clone());
+    let mut desk = Desk { is_own, ..known.unwrap_or_else(|| Desk::open(host, &handout, is_own)) };
     host.read(|session| desk.note(session));
-    if desk.work != before {
+    if !is_own && before.as_ref() != Some(&desk.work) {
+        let student = student::owner(&handout).unwrap_or_default();
+        host.notify(say(words::VIEWING, host.lang(), &[("student", student)]));
+    } else if desk.work != before.unwrap_or_else(|| Work::new(&handout)) {
         desk.keep(host);
     }
     state.desk.replace(Some(Desk { handout, ..desk }));
@@ -91,7 +98,7 @@ fn ask_name(host: &Host, handout: &Rc<Scenario>, is_presented: bool) {
 }
 
 impl Desk {
-    fn open(host: &Host, handout: &Rc<Scenario>) -> Self {
+    fn open(host: &Host, handout: &Rc<Scenario>, is_own: bool) -> Self {
         if Lms::is_missing() {
             host.complain(words::NO_LMS.get(host.lang()));
         }
@@ -100,12 +107,16 @@ impl Desk {
         let key =
             Work::key(handout) + &Lms::find().map(|lms| format!(".{}", lms.attempt())).unwrap_or_default();
         let handout = Rc::clone(handout);
-        let desk = Self { handout, key, work, noted: Weak::new(), is_refused: false };
+        let desk =
+            Self { handout, key, work, noted: Weak::new(), is_refused: false, is_unsaved: false, is_own };
         Self { work: desk.merged(), ..desk }
     }
 
     /// The work together with what is stored, which may come from another tab.
     fn merged(&self) -> Work {
+        if !self.is_own {
+            return self.work.clone();
+        }
         let stored = [Lms::find().map(|lms| lms.work()), storage::work(&self.key)];
         let mut work = Work::new(&self.handout);
         stored
@@ -142,8 +153,9 @@ impl Desk {
     fn keep(&mut self, host: &Host) {
         self.work = self.merged();
         let is_reported = Lms::find().map(|lms| lms.report(&self.work, &self.handout));
-        if is_reported != Some(true) {
-            storage::keep_work(&self.key, &self.work.packed());
+        self.is_unsaved = is_reported != Some(true) && !storage::keep_work(&self.key, &self.work.packed());
+        if self.is_unsaved {
+            host.complain(words::NOT_SAVED.get(host.lang()));
         }
         let was_refused = std::mem::replace(&mut self.is_refused, is_reported == Some(false));
         if self.is_refused && !was_refused {

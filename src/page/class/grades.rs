@@ -49,8 +49,8 @@ pub(crate) fn open_list(host: &Host, file: &web_sys::File) {
 }
 
 enum State {
-    /// The progress in percent.
-    Grading(u8),
+    /// The numbers of graded rows and of all rows.
+    Grading((usize, usize)),
     Refused(Words),
     Done(Rc<Grades>),
 }
@@ -69,9 +69,9 @@ async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -
     };
     let mut shown = None;
     let mut step = |grading: &mut Grading| {
-        let percent = (grading.progress() * 100.0) as u8;
-        if is_waiting() && shown.replace(percent) != Some(percent) {
-            state.set(State::Grading(percent));
+        let rows = grading.rows_graded();
+        if is_waiting() && shown.replace(rows) != Some(rows) {
+            state.set(State::Grading(rows));
         }
         let must_wait = script::waits(grading.lesson()) || grading.untested().is_some();
         (!is_waiting() || must_wait || grading.advance()).then_some(())
@@ -110,7 +110,7 @@ async fn test(scenario: &Scenario, is_waiting: impl Fn() -> bool) -> Option<Test
 #[component]
 pub(super) fn GradesBody(props: &BodyProps) -> Html {
     let (host, lang) = (props.panel.host.clone(), props.panel.lang);
-    let state = use_state(|| State::Grading(0));
+    let state = use_state(|| State::Grading((0, 0)));
     let setter = state.setter();
     let number = host.state::<List>().0.borrow().0;
     use_effect_with(number, move |_| {
@@ -120,8 +120,11 @@ pub(super) fn GradesBody(props: &BodyProps) -> Html {
         move || drop(wanted)
     });
     let body = match &*state {
-        State::Grading(percent) => html! {
-            <progress max="100" value={percent.to_string()} aria-label={words::GRADING.get(lang)} />
+        State::Grading((n, all)) => html! {
+            <div>
+                <p class="lead">{ say(words::ROWS_GRADED, lang, &[("n", &n.to_string()), ("all", &all.to_string())]) }</p>
+                <progress max={all.to_string()} value={n.to_string()} aria-label={words::GRADING.get(lang)} />
+            </div>
         },
         State::Refused(why) => html! { <p role="alert">{ why.get(lang) }</p> },
         State::Done(grades) if !is_assignable(&grades.lesson) => {
@@ -137,7 +140,7 @@ fn numbered(text: Text, index: usize, lang: Lang) -> String {
 }
 
 fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
-    let Grades { lesson, people, problems, .. } = &**grades;
+    let Grades { lesson, people, problems, warnings, .. } = &**grades;
     let save = {
         let grades = Rc::clone(grades);
         Callback::from(move |_: MouseEvent| {
@@ -186,7 +189,7 @@ fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
             </section>
         }
     });
-    let problems = problems.iter().map(|problem| {
+    let problems = problems.iter().chain(warnings).map(|problem| {
         let values =
             [("line", &*problem.line.to_string()), ("name", &problem.name), ("why", problem.why.get(lang))];
         html! { <li>{ say(words::PROBLEM, lang, &values) }</li> }
@@ -255,7 +258,8 @@ fn row(grades: &Grades, person: &Person, lang: Lang) -> Html {
         };
         let (class, mark, text) = if *is_reached { ("good", "✓", reached) } else { ("bad", "✗", missed) };
         let name = say(text, lang, &[("name", &person.name), ("n", &(goal + 1).to_string())]);
-        html! { <td><a {class} href={link.clone()} target="_blank" aria-label={name.clone()} title={name}>{ mark }</a></td> }
+        let check = person.failed_check.as_ref().map(|check| html! { <small>{ check.get(lang) }</small> });
+        html! { <td><a {class} href={link.clone()} target="_blank" aria-label={name.clone()} title={name}>{ mark }</a>{ check }</td> }
     };
     let answer = |((_, question), answer): ((usize, &Question), &Option<usize>)| {
         let Some(answer) = *answer else { return blank() };

@@ -1,10 +1,10 @@
 //! The student's dialog: their name, what they have done, and the link that they hand in.
 
 use super::scorm::Lms;
-use super::{BodyProps, desk, is_signed, words};
+use super::{BodyProps, desk, is_signed, signing, words};
 use crate::controls::CopyBox;
 use crate::controls::icons::{Icon, icon};
-use crate::host::{Host, storage};
+use crate::host::{Host, Shown, Step, storage, student};
 use crate::platform::dom;
 use crate::script::homework;
 use crate::words::{number, say};
@@ -19,14 +19,20 @@ const NAME: &str = "student";
 #[component]
 pub(super) fn HandIn(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
-    let renames = use_state(|| false);
     let handout = host.read(|session| Rc::clone(session.opened()));
     let name = || html! { <div><Name ..props.clone() /></div> };
-    if !host.read(is_signed) || *renames {
+    let is_own = student::is_working(host);
+    if !host.read(is_signed) || !is_own && host.read(homework::handout).is_some() {
         return name();
     }
     let student = handout.handout.as_ref().map_or("", |handout| &handout.student);
-    let rename = Callback::from(move |_: MouseEvent| renames.set(true));
+    let rename = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| {
+            signing::sign_out(&host);
+            host.show(Shown::Class(Step::HandIn));
+        })
+    };
     let lead = html! {
         <p class="lead">
             { say(words::SIGNED, lang, &[("student", student)]) }{ " " }
@@ -54,9 +60,19 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
             </li>
         }
     });
+    if !is_own {
+        return html! {
+            <div class="share">
+                <p class="lead">{ say(words::PROGRESS_OF, lang, &[("student", student)]) }</p>
+                <ul class="class-tasks">{ for tasks }</ul>
+                { name() }
+            </div>
+        };
+    }
     html! {
         <div class="share">
             { lead }
+            if desk::is_unsaved(host) { { not_saved(lang) } }
             <ul class="class-tasks">{ for tasks }</ul>
             if Lms::find().is_some_and(|lms| !lms.is_for_credit()) {
                 <p>{ words::NO_CREDIT.get(lang) }</p>
@@ -68,6 +84,10 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
             }
         </div>
     }
+}
+
+fn not_saved(lang: Lang) -> Html {
+    html! { <p class="class-problems" role="alert">{ words::NOT_SAVED.get(lang) }</p> }
 }
 
 /// How the code for an exercise stands, and its link.
@@ -91,25 +111,19 @@ fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
     }
 }
 
-/// Asks for the student's name.
+/// Asks for the student's name. It suggests none, because the previous name may be another student's.
 #[component]
 fn Name(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let input = use_node_ref();
-    {
-        let input = input.clone();
-        use_effect_with((), move |()| {
-            input.cast::<HtmlInputElement>().inspect(|input| input.set_value(&storage::student()));
-            dom::select_soon(NAME.to_owned());
-        });
-    }
+    let has_room = use_memo((), |()| storage::has_room());
+    use_effect_with((), |()| dom::select_soon(NAME.to_owned()));
     let onsubmit = {
         let (host, input, on_close) = (host.clone(), input.clone(), props.on_close.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let student = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            storage::keep_student(&student);
-            desk::sign(&host, &student);
+            signing::sign(&host, &student);
             on_close.emit(());
             dom::focus_soon("go-on".to_owned());
         })
@@ -117,9 +131,10 @@ fn Name(props: &BodyProps) -> Html {
     html! {
         <form class="share" {onsubmit}>
             <p class="lead">{ if host.read(homework::handout).is_some() { words::WHO_CODES } else { words::WHO_LEAD }.get(lang) }</p>
+            if !*has_room { { not_saved(lang) } }
             <div class="note">
                 <label for={NAME}>{ words::YOUR_NAME.get(lang) }</label>
-                <input ref={input} id={NAME} class="text-box" type="text" autocomplete="name" required=true pattern=".*\\S.*" maxlength={STUDENT_MAX.to_string()} />
+                <input ref={input} id={NAME} class="text-box" type="text" autocomplete="off" required=true pattern=".*\\S.*" maxlength={STUDENT_MAX.to_string()} />
             </div>
             <div class="buttons"><button class="btn primary" type="submit">{ words::BEGIN.get(lang) }</button></div>
         </form>

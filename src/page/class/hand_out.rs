@@ -19,11 +19,16 @@ use yew::prelude::*;
 pub(super) fn HandOut(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let varies = use_state(|| false);
+    let id = use_memo((), |()| format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32));
     let made =
         use_memo((ByAddress(host.read(lesson)), *varies, lang), |(ByAddress(lesson), varies, lang)| {
             // The open code may be the teacher's solution.
             let handout = match exercise_set_by(lesson) {
-                Some(exercise) => exercise.skeleton(*lang).handed_out(false),
+                Some(exercise) => {
+                    let mut copy = exercise.skeleton(*lang).handed_out(false);
+                    copy.handout.get_or_insert_default().id.clone_from(&id);
+                    copy
+                }
                 None => lesson.handed_out(*varies),
             };
             (to_link(&handout, None), handout)

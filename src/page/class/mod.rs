@@ -7,10 +7,11 @@ mod grades;
 mod hand_in;
 mod hand_out;
 mod scorm;
+mod signing;
 pub(crate) mod words;
 
 use crate::controls::Dialog;
-use crate::host::{PanelProps, Step};
+use crate::host::{PanelProps, Step, student};
 pub(crate) use desk::follow;
 use grades::GradesBody;
 pub(crate) use grades::open_list;
@@ -18,6 +19,7 @@ use hand_in::HandIn;
 use hand_out::HandOut;
 use quorate::scenario::Scenario;
 use quorate::session::Session;
+pub(crate) use signing::follow_owner;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,7 +30,7 @@ pub(crate) fn lesson(session: &Session) -> Rc<Scenario> {
 
 /// Whether a student's own copy of a handout was opened.
 pub(crate) fn is_signed(session: &Session) -> bool {
-    session.opened().handout.as_ref().is_some_and(|handout| !handout.student.is_empty())
+    student::owner(session.opened()).is_some()
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -42,7 +44,9 @@ pub(crate) fn dialog(step: Step, props: BodyProps) -> Html {
     let (lang, on_close) = (props.panel.lang, props.on_close.clone());
     let (title, body) = match step {
         Step::HandOut => (words::HAND_OUT, html! { <HandOut ..props /> }),
-        Step::HandIn if props.panel.host.read(is_signed) => (words::HAND_IN, html! { <HandIn ..props /> }),
+        Step::HandIn if student::is_working(&props.panel.host) => {
+            (words::HAND_IN, html! { <HandIn ..props /> })
+        }
         Step::HandIn => (words::WHO, html! { <HandIn ..props /> }),
         Step::Grades => (words::GRADES, html! { <GradesBody ..props /> }),
     };

@@ -3,7 +3,7 @@
 crate::words::words! {
     HAND_OUT: "Assign to a class";
     HAND_OUT_LEAD: "Students get a copy without the solutions. They enter their name and submit one link that contains all their answers. Keep your own link, because the solutions cannot be recovered from the student link.";
-    EXERCISE_LEAD: "Students get the starter code, without your code or the solution button. They enter their name and submit a link that contains their code, which is graded by running the test. Note that the solutions are public.";
+    EXERCISE_LEAD: "Students get the starter code, without your code or the solution button. They enter their name and submit a link that contains their code, which is graded by running the test. Note that the solutions are public. Keep this link, because each new link starts a separate assignment.";
     VARIES: "Personalise for each student";
     VARIES_HELP: "Each student gets different node names, and a submission is valid only for the student whose name it contains.";
     THEIR_LINK: "Link for students";
@@ -17,11 +17,14 @@ crate::words::words! {
     HAND_IN: "Submit";
     WHO: "Student details";
     WHO_LEAD: "Enter your name as it appears on the class list so that your answers count. If you change the name, you start over. Only your first answer to each question counts, and skipped questions count as unanswered. You can retry goals as often as you like.";
-    WHO_CODES: "Enter your name as it appears on the class list. You can test your code as often as you like. Only the code you submit is graded.";
+    WHO_CODES: "Enter your name as it appears on the class list. Your code is saved in this browser under that name, so use the same name when you return. You can test your code as often as you like. Only the code you submit is graded.";
     YOUR_NAME: "Your name";
     BEGIN: "Begin";
     SIGNED: "Submitting as {student}.";
     RENAME: "Not you?";
+    VIEWING: "This work belongs to {student}, so changes are not saved. To work under your own name, press “Submit”.";
+    PROGRESS_OF: "Progress of {student}:";
+    NOT_SAVED: "Your work cannot be saved because browser storage is full or disabled. Copy your link from “Submit” before you close or reload this page.";
     ANSWERED: "answered";
     UNANSWERED: "no answer";
     SKIPPED: "skipped";
@@ -38,6 +41,7 @@ crate::words::words! {
     TOO_LARGE: "{name} is too large. A class list must be at most {most} MB.";
     ARCHIVE: "{name} is a workbook or an archive. Export the sheet as CSV, or extract the archive first.";
     GRADING: "Grading";
+    ROWS_GRADED: "Graded {n} of {all} submissions…";
     NO_LESSON: "None of the links in this list contains a lesson. Open the lesson first, then open the list.";
     GRADED: "“{title}”: graded {n} of {all} students.";
     BY_LINKS: "Most submissions are for a different lesson than the one that is open, so that lesson is used for grading.";

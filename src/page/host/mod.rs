@@ -13,6 +13,7 @@ pub(crate) mod searches;
 mod shown;
 pub(crate) mod sliced;
 pub(crate) mod storage;
+pub(crate) mod student;
 mod tab;
 
 pub(crate) use page::Page;
@@ -270,6 +271,11 @@ impl Host {
                 (false, what) => say(words::GOAL_FIXED, lang, &[("what", what)]),
             });
         }
+    }
+
+    /// Clears the undo and redo lists. The session must not be borrowed.
+    pub(crate) fn clear_history(&self) {
+        self.inner.session.borrow_mut().clear_history();
     }
 
     /// Splits or heals the network from now on.

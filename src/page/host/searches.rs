@@ -241,8 +241,7 @@ impl Drop for Watching {
 #[hook]
 pub(crate) fn use_searches(searches: &Searches) {
     let update = use_force_update();
-    let searches = searches.clone();
-    use_effect_with((), move |()| {
+    use_effect_with(searches.clone(), move |searches| {
         let watching = searches.watch(Callback::from(move |()| update.force_update()));
         move || drop(watching)
     });

@@ -14,6 +14,8 @@ const MODE: &str = "quorate.open";
 const PACE: &str = "quorate.pace";
 const GOALS: &str = "quorate.goals";
 const STUDENT: &str = "quorate.student";
+const SIGNED: &str = "quorate.signed.";
+const PROBE: &str = "quorate.probe";
 const WORK: &str = "quorate.work.";
 const DRAFT: &str = "quorate.draft.";
 const EARLIER: &str = "quorate.earlier.";
@@ -125,14 +127,43 @@ pub(crate) fn keep_goal(id: &str, goal: usize) {
     }
 }
 
-/// The name with which a handout was signed last.
-pub(crate) fn student() -> String {
-    get(STUDENT).unwrap_or_default()
+/// Whether the browser accepts a value as large as a short draft.
+pub(crate) fn has_room() -> bool {
+    store().is_some_and(|store| {
+        store.set_item(PROBE, &" ".repeat(4_096)).and_then(|()| store.remove_item(PROBE)).is_ok()
+    })
 }
 
-/// Stores that name.
-pub(crate) fn keep_student(name: &str) {
-    set(STUDENT, name);
+fn tab_store() -> Option<web_sys::Storage> {
+    dom::window().filter(|_| !asked::is_embedded())?.session_storage().ok().flatten()
+}
+
+/// The student who is working in this tab.
+pub(super) fn tab_student() -> Option<String> {
+    tab_store()?.get_item(STUDENT).ok().flatten()
+}
+
+/// Stores that student's name, which is empty if nobody is working.
+pub(super) fn keep_tab_student(name: &str) {
+    if let Some(store) = tab_store() {
+        // A failed write must not leave the previous name.
+        let _ = store.remove_item(STUDENT);
+        let _ = store.set_item(STUDENT, name);
+    }
+    if !name.is_empty() {
+        set(&format!("{SIGNED}{}", name.to_lowercase()), name);
+    }
+}
+
+/// The student who signed a handout last in an earlier release, which shared drafts between students.
+pub(crate) fn legacy_student() -> Option<String> {
+    get(STUDENT)
+}
+
+/// A name with the capitalisation in which it was entered in this browser before, if it was.
+pub(crate) fn known_student(name: &str) -> Option<String> {
+    let name = name.to_lowercase();
+    get(&format!("{SIGNED}{name}")).or_else(|| legacy_student().filter(|known| known.to_lowercase() == name))
 }
 
 /// The work on the copy of a handout that has this key.
@@ -140,9 +171,9 @@ pub(crate) fn work(key: &str) -> Option<String> {
     get(&format!("{WORK}{key}"))
 }
 
-/// Stores that work.
-pub(crate) fn keep_work(key: &str, work: &str) {
-    set(&format!("{WORK}{key}"), work);
+/// Stores that work, and returns whether the browser has accepted it.
+pub(crate) fn keep_work(key: &str, work: &str) -> bool {
+    store().is_some_and(|store| store.set_item(&format!("{WORK}{key}"), work).is_ok())
 }
 
 /// The student's code for an exercise.

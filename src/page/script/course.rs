@@ -2,7 +2,7 @@
 
 use super::{click, drafts, homework, source, ways, words};
 use crate::controls::Picker;
-use crate::host::Host;
+use crate::host::{Host, Shown, Step, student};
 use crate::platform::dom;
 use crate::words::say;
 use quorate::course::Exercise;
@@ -13,12 +13,12 @@ use yew::prelude::*;
 
 /// The menu of exercises. Homework has only its title.
 pub(super) fn picker(host: &Host, exercise: Option<&Exercise>, lang: Lang) -> Html {
-    let is_open_passed = drafts::has_passed(exercise, &host.read(source));
+    let is_open_passed = drafts::has_passed(host, exercise, &host.read(source));
     if host.read(homework::handout).is_some() {
         return html! { <span>{ ways::title(exercise, lang) + mark(is_open_passed) }</span> };
     }
     let option = |listed| {
-        let is_passed = if listed == exercise { is_open_passed } else { ways::is_passed(listed) };
+        let is_passed = if listed == exercise { is_open_passed } else { ways::is_passed(host, listed) };
         ways::title(listed, lang) + mark(is_passed)
     };
     let options: Vec<AttrValue> = ways::all().map(option).map(AttrValue::from).collect();
@@ -33,14 +33,14 @@ const fn mark(is_passed: bool) -> &'static str {
 
 /// The menu of the code that is kept beside the draft, if there is any.
 pub(super) fn earlier(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
-    let all = Some(drafts::earlier(exercise)).filter(|all| !all.is_empty())?;
+    let all = Some(drafts::earlier(host, exercise)).filter(|all| !all.is_empty())?;
     let option = |drafts::Earlier { code, replaced_ms }: &drafts::Earlier| {
         let date = |ms: f64| js_sys::Date::new(&ms.into()).to_locale_string(lang.tag(), &JsValue::UNDEFINED);
         let name = match *replaced_ms {
             Some(ms) => say(words::REPLACED, lang, &[("when", &String::from(date(ms)))]),
             None => words::HAS_PASSED.get(lang).to_owned(),
         };
-        name + mark(drafts::has_passed(exercise, code))
+        name + mark(drafts::has_passed(host, exercise, code))
     };
     let label = words::EARLIER.get(lang);
     let options: Vec<AttrValue> =
@@ -86,14 +86,26 @@ pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: 
 
 fn show_solution(host: &Host, exercise: &Exercise) {
     // With a draft there is a way back, even if nothing has been typed yet.
-    if drafts::of(Some(exercise)).is_none() {
+    if drafts::of(host, Some(exercise)).is_none() {
         drafts::keep(host);
     }
     host.act(Action::Open(Box::new(exercise.solution(host.lang())), None));
 }
 
-/// A note if the open code is not the student's draft.
+/// A note if the open code is not saved, or is not the student's draft.
 pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
+    if let Some(handout) = host.read(homework::handout).filter(|_| !student::is_working(host)) {
+        let text = if handout.student.is_empty() { words::NEEDS_NAME } else { words::NOT_YOURS };
+        return Some(html! {
+            <p class="code-note">
+                <span>{ say(text, lang, &[("student", &handout.student)]) }</span>
+                <button class="btn small" type="button" onclick={host.shows(Shown::Class(Step::HandIn))}>{ words::ENTER_NAME.get(lang) }</button>
+            </p>
+        });
+    }
+    if drafts::is_refused(host) && drafts::of(host, exercise) != Some(host.read(source)) {
+        return Some(html! { <p class="code-note"><span>{ words::NOT_STORED.get(lang) }</span></p> });
+    }
     // The buttons go with the note, so the panel takes the focus.
     let back = click(host, move |host| {
         ways::open(host, exercise);
@@ -104,7 +116,7 @@ pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang)
         host.refresh();
         dom::focus("#code");
     });
-    drafts::of(exercise).filter(|draft| *draft != host.read(source)).map(|_| {
+    drafts::of(host, exercise).filter(|draft| *draft != host.read(source)).map(|_| {
         html! {
             <p class="code-note">
                 <span>{ words::NOT_DRAFT.get(lang) }</span>

@@ -2,11 +2,12 @@
 //!
 //! The draft is the code that was edited last. An edit replaces only the code that it was made from: if that is not the
 //! draft, as after a link or in a second tab, the draft joins the earlier ones. The code that has passed the test is
-//! kept as well, and only it is marked.
+//! kept as well, and only it is marked. Homework has separate drafts for each student and handout.
 
-use super::{source, words};
-use crate::host::{Host, storage};
+use super::{homework, source, words};
+use crate::host::{Host, storage, student};
 use quorate::course::{Exercise, exercise_of};
+use quorate::scenario::Handout;
 use quorate::session::Intent;
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
@@ -23,18 +24,64 @@ pub(super) struct Earlier {
 #[derive(Default)]
 struct Refused(Cell<bool>);
 
-fn name(exercise: Option<&Exercise>) -> &'static str {
+/// The storage key of a student's homework.
+fn homework_key(exercise: Option<&Exercise>, handout: &Handout) -> String {
+    format!("{}/{}/{}", practice_key(exercise), handout.id, handout.student.to_lowercase())
+}
+
+fn practice_key(exercise: Option<&Exercise>) -> &'static str {
     exercise.map_or("own", |exercise| exercise.id)
 }
 
+/// The storage key of an exercise; `None` while it is open as homework that is not the current student's.
+fn key(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
+    match host.read(homework::handout).filter(|_| exercise == host.read(homework::exercise)) {
+        Some(handout) => student::is_working(host).then(|| homework_key(exercise, &handout)),
+        None => Some(practice_key(exercise).to_owned()),
+    }
+}
+
+/// The key under which the open code is saved, if it is saved. Code in an assigned lesson is not.
+fn open_key(host: &Host) -> Option<String> {
+    let is_lesson = host.read(|session| session.opened().handout.is_some() && session.opened().has_tasks());
+    // Code whose line `// exercise:` is being retyped is not free play.
+    let exercise =
+        host.read(|session| homework::exercise(session).or_else(|| exercise_of(session.opened().script()?)));
+    key(host, exercise).filter(|_| !is_lesson && !host.is_embedded())
+}
+
+fn stored(key: &str) -> Option<String> {
+    storage::draft(key).filter(|draft| !draft.trim().is_empty())
+}
+
 /// The draft of an exercise, or that of free play.
-pub(super) fn of(exercise: Option<&Exercise>) -> Option<String> {
-    storage::draft(name(exercise)).filter(|draft| !draft.trim().is_empty())
+pub(super) fn of(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
+    stored(&key(host, exercise)?)
+}
+
+/// A student's draft for a handout. Earlier releases, whose handouts have no ID, saved homework as the practice draft.
+/// That draft is copied for the student who signed last.
+pub(super) fn resume(exercise: Option<&Exercise>, handout: &Handout) -> Option<String> {
+    let (key, practice) = (homework_key(exercise, handout), practice_key(exercise));
+    stored(&key).or_else(|| {
+        storage::legacy_student().filter(|name| handout.id.is_empty() && name.trim() == handout.student)?;
+        let draft = stored(practice)?;
+        storage::keep_draft(&key, &draft);
+        if storage::passed(practice).as_ref() == Some(&draft) {
+            storage::keep_passed(&key, &draft);
+        }
+        Some(draft)
+    })
 }
 
 /// Whether this very code has passed the test of an exercise.
-pub(super) fn has_passed(exercise: Option<&Exercise>, code: &str) -> bool {
-    storage::passed(name(exercise)).is_some_and(|passed| passed == code)
+pub(super) fn has_passed(host: &Host, exercise: Option<&Exercise>, code: &str) -> bool {
+    key(host, exercise).and_then(|key| storage::passed(&key)).is_some_and(|passed| passed == code)
+}
+
+/// Whether the browser has refused the last draft.
+pub(super) fn is_refused(host: &Host) -> bool {
+    host.state::<Refused>().0.get()
 }
 
 /// The replaced drafts, the latest first.
@@ -43,22 +90,22 @@ fn replaced(name: &str) -> Vec<Earlier> {
 }
 
 /// All that is kept beside the draft.
-pub(super) fn earlier(exercise: Option<&Exercise>) -> Vec<Earlier> {
-    let (mut all, draft) = (replaced(name(exercise)), of(exercise));
-    let passed = storage::passed(name(exercise)).filter(|code| all.iter().all(|known| known.code != *code));
+pub(super) fn earlier(host: &Host, exercise: Option<&Exercise>) -> Vec<Earlier> {
+    let Some(key) = key(host, exercise) else { return Vec::new() };
+    let (mut all, draft) = (replaced(&key), stored(&key));
+    let passed = storage::passed(&key).filter(|code| all.iter().all(|known| known.code != *code));
     all.extend(passed.map(|code| Earlier { code, replaced_ms: None }));
     all.retain(|earlier| Some(&earlier.code) != draft.as_ref());
     all
 }
 
 /// Makes code the draft, in place of the code that it was `made_from`. Returns whether the browser has stored it.
-fn store(exercise: Option<&Exercise>, code: &str, made_from: Option<&str>) -> bool {
-    let name = name(exercise);
+fn store(name: &str, code: &str, made_from: Option<&str>) -> bool {
     // The mark of an earlier release must not move on with the draft.
     storage::passed(name).inspect(|passed| storage::keep_passed(name, passed));
     let mut all = replaced(name);
     let known = all.len();
-    let draft = of(exercise).filter(|draft| draft != code && Some(&**draft) != made_from);
+    let draft = stored(name).filter(|draft| draft != code && Some(&**draft) != made_from);
     let is_displaced = draft.is_some();
     all.retain(|earlier| ![Some(code), made_from, draft.as_deref()].contains(&Some(&earlier.code)));
     all.splice(..0, draft.map(|code| Earlier { code, replaced_ms: Some(js_sys::Date::now()) }));
@@ -75,11 +122,7 @@ fn store(exercise: Option<&Exercise>, code: &str, made_from: Option<&str>) -> bo
 
 /// Stores the open code, or says once that the browser does not.
 fn keep_in_place_of(host: &Host, made_from: Option<&str>) {
-    let code = host.read(source);
-    // Code whose line `// exercise:` is being retyped is not free play.
-    let exercise =
-        exercise_of(&code).or_else(|| host.read(|session| exercise_of(session.opened().script()?)));
-    let is_refused = !host.is_embedded() && !store(exercise, &code, made_from);
+    let is_refused = open_key(host).is_some_and(|key| !store(&key, &host.read(source), made_from));
     if !host.state::<Refused>().0.replace(is_refused) && is_refused {
         host.complain(words::NOT_STORED.get(host.lang()));
     }
@@ -95,13 +138,14 @@ pub(super) fn keep_passed(host: &Host, exercise: &Exercise, code: &str) {
     if host.read(source) == code {
         keep(host);
     }
-    let mut all = replaced(exercise.id);
+    let Some(key) = open_key(host).and_then(|_| key(host, Some(exercise))) else { return };
+    let mut all = replaced(&key);
     let is_kept = |former: &String| former == code || all.iter().any(|earlier| earlier.code == *former);
-    if let Some(code) = storage::passed(exercise.id).filter(|former| !is_kept(former)) {
+    if let Some(code) = storage::passed(&key).filter(|former| !is_kept(former)) {
         all.insert(0, Earlier { code, replaced_ms: Some(js_sys::Date::now()) });
-        storage::keep_earlier_drafts(exercise.id, &serde_json::to_string(&all).unwrap_or_default());
+        storage::keep_earlier_drafts(&key, &serde_json::to_string(&all).unwrap_or_default());
     }
-    storage::keep_passed(exercise.id, code);
+    storage::keep_passed(&key, code);
 }
 
 /// Runs the open scenario with other code, or says why not. Returns whether it does.

@@ -1,16 +1,65 @@
 //! An exercise that a teacher has handed out. It stays homework while its failures and its drafts are opened.
 
-use super::{drafts, source, ways, words};
+use super::{drafts, editor, source, testing, ways, words};
 use crate::host::Host;
 use crate::words::say;
 use quorate::course::{Exercise, exercise_of, scenario_of};
+use quorate::model::Lang;
 use quorate::scenario::{Handout, Scenario};
 use quorate::session::{Action, Session};
 
 /// Whose homework is open, if any is.
 pub(crate) fn handout(session: &Session) -> Option<Handout> {
-    let opened = session.opened();
-    opened.handout.clone().filter(|_| opened.script().is_some() && !opened.has_tasks())
+    session.opened().handout.clone().filter(|_| is_code(session.opened()))
+}
+
+fn is_code(handout: &Scenario) -> bool {
+    handout.script().is_some() && !handout.has_tasks()
+}
+
+/// Whether unsigned homework is open. It is read-only, because its code would belong to nobody.
+pub(super) fn needs_name(host: &Host) -> bool {
+    !host.is_embedded() && host.read(handout).is_some_and(|handout| handout.student.is_empty())
+}
+
+/// A copy of any handout without its student's name and code.
+pub(crate) fn blank(copy: &Scenario, lang: Lang) -> Scenario {
+    let unsigned = copy.signed("");
+    if !is_code(copy) {
+        return unsigned;
+    }
+    let skeleton = ways::skeleton(copy.script().and_then(exercise_of), lang);
+    Scenario { id: String::new(), handout: unsigned.handout, ..skeleton }
+}
+
+/// A newly signed handout with its student's draft, if there is one.
+pub(crate) fn resumed(copy: Scenario, lang: Lang) -> Scenario {
+    let exercise = copy.script().and_then(exercise_of);
+    let handout = copy.handout.as_ref().filter(|_| is_code(&copy));
+    let Some(draft) = handout.and_then(|handout| drafts::resume(exercise, handout)) else { return copy };
+    Scenario { id: String::new(), handout: copy.handout, ..ways::with_code(exercise, Some(draft), lang) }
+}
+
+/// Saves the open homework as its student's draft, unless they have one.
+pub(crate) fn keep_first_draft(host: &Host) {
+    if host.read(handout).is_some() && drafts::of(host, host.read(exercise)).is_none() {
+        drafts::keep(host);
+    }
+}
+
+/// Discards the last test and the editor's undo history, which contain the previous owner's code.
+pub(crate) fn clear_traces(host: &Host) {
+    testing::clear(host);
+    editor::clear_history(host);
+}
+
+/// Keeps the student's name on a run that a search has derived from their code.
+pub(super) fn inherit(session: &Session, scenario: &mut Scenario) {
+    let is_derived =
+        scenario.id.is_empty() && is_code(scenario) && scenario.script() == session.scenario().script();
+    if is_derived && scenario.handout.is_none() {
+        scenario.handout = handout(session);
+    }
 }
 
 /// The exercise that is being worked on: the one that was set as homework, or else the one that the open code names.
@@ -42,5 +91,5 @@ pub(crate) fn progress(host: &Host) -> Result<(String, bool), String> {
     if exercise_of(&code) != Some(exercise) {
         return Err(say(words::LINE_MISSING, lang, &[("id", exercise.id)]));
     }
-    Ok((ways::title(Some(exercise), lang), drafts::has_passed(Some(exercise), &code)))
+    Ok((ways::title(Some(exercise), lang), drafts::has_passed(host, Some(exercise), &code)))
 }

@@ -27,7 +27,7 @@ use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent, Session};
 use quorate::sim::Flight;
 use wasm_bindgen_futures::spawn_local;
-pub(crate) use ways::{COURSE, adopt, cards, open_code};
+pub(crate) use ways::{adopt, cards, open_code};
 use yew::prelude::*;
 
 /// The functions that are fetched with the first script.
@@ -45,6 +45,7 @@ static SCRIPTING: Late<Scripting> = Late::empty();
 later! {
     script: fn part() -> () {
         mode::COURSE.fill();
+        quorate::tell::fill_failures();
         SCRIPTING.fill();
     }
 }
@@ -78,10 +79,13 @@ pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
 }
 
 /// Carries out an intent. One that opens the first script waits for the interpreter.
-pub(crate) fn perform(host: &Host, session: &mut Session, intent: Intent) -> Result<(), Refusal> {
+pub(crate) fn perform(host: &Host, session: &mut Session, mut intent: Intent) -> Result<(), Refusal> {
     if matches!(&intent, Intent::Act(Action::Open(scenario, _)) if waits(scenario)) {
         when_ready(host, |host| host.perform(intent));
         return Ok(());
+    }
+    if let Intent::Act(Action::Open(scenario, _)) = &mut intent {
+        homework::inherit(session, scenario);
     }
     session.perform(intent)
 }

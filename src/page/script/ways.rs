@@ -2,11 +2,11 @@
 
 use super::{click, drafts, homework, when_ready, words};
 use crate::controls::icons::{Icon, icon};
-use crate::host::Host;
 use crate::host::mode::is_exercise;
+use crate::host::{Host, student};
 use crate::platform::dom;
 use quorate::course::{EXERCISES, Exercise, example, exercise_of, scenario_of};
-use quorate::model::{Lang, Text};
+use quorate::model::Lang;
 use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent};
 use yew::prelude::*;
@@ -30,8 +30,8 @@ pub(super) fn title(exercise: Option<&Exercise>, lang: Lang) -> String {
 }
 
 /// Whether the draft has passed the test.
-pub(super) fn is_passed(exercise: Option<&Exercise>) -> bool {
-    drafts::of(exercise).is_some_and(|draft| drafts::has_passed(exercise, &draft))
+pub(super) fn is_passed(host: &Host, exercise: Option<&Exercise>) -> bool {
+    drafts::of(host, exercise).is_some_and(|draft| drafts::has_passed(host, exercise, &draft))
 }
 
 /// The scenario with which an exercise begins.
@@ -41,18 +41,23 @@ pub(super) fn skeleton(exercise: Option<&Exercise>, lang: Lang) -> Scenario {
 
 /// Opens an exercise with the student's draft.
 pub(super) fn open(host: &Host, exercise: Option<&Exercise>) {
-    open_with(host, exercise, drafts::of(exercise));
+    open_with(host, exercise, drafts::of(host, exercise));
 }
 
 /// Opens the scenario of an exercise, with this code if there is any.
 pub(super) fn open_with(host: &Host, exercise: Option<&Exercise>, code: Option<String>) {
-    let skeleton = skeleton(exercise, host.lang());
+    open_scenario(host, exercise, with_code(exercise, code, host.lang()));
+}
+
+/// The scenario of an exercise, with this code if there is any.
+pub(super) fn with_code(exercise: Option<&Exercise>, code: Option<String>, lang: Lang) -> Scenario {
+    let skeleton = skeleton(exercise, lang);
     let code = code.map(|code| match exercise.filter(|_| exercise_of(&code).is_none()) {
         Some(exercise) => format!("// exercise: {}\n{code}", exercise.id),
         None => code,
     });
     let own = code.and_then(|code| skeleton.with_script(&code).ok());
-    open_scenario(host, exercise, own.unwrap_or(skeleton));
+    own.unwrap_or(skeleton)
 }
 
 /// Opens a scenario with code for an exercise. Homework goes on if that is its exercise.
@@ -86,7 +91,14 @@ pub(super) fn enter(host: &Host, exercise: Option<&'static Exercise>) {
 pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
     let scenario = scenario_of(code, host.lang())?;
     when_ready(host, |host| {
+        if homework::needs_name(host) {
+            host.complain(words::FILE_NEEDS_NAME.get(host.lang()));
+            return;
+        }
         open_scenario(host, scenario.script().and_then(exercise_of), scenario);
+        if student::is_working(host) {
+            drafts::keep(host);
+        }
         show_code(host);
     });
     Ok(())
@@ -95,16 +107,13 @@ pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
 /// Replaces the protocol of the open scenario by the code of free play.
 pub(crate) fn adopt(host: &Host) {
     when_ready(host, |host| {
-        let code = drafts::of(None).or_else(|| example(host.lang()).script().map(str::to_owned));
+        let code = drafts::of(host, None).or_else(|| example(host.lang()).script().map(str::to_owned));
         host.perform(Intent::SetScript(code.unwrap_or_default()));
         if host.read(|session| session.focused().scenario().script().is_some()) {
             show_code(host);
         }
     });
 }
-
-/// The texts by which a search finds the course.
-pub(crate) const COURSE: [Text; 2] = [words::WRITE, words::WRITE_HELP];
 
 /// The course, for the gallery.
 pub(crate) fn cards(host: &Host, on_close: &Callback<()>, lang: Lang) -> Html {
@@ -119,7 +128,7 @@ pub(crate) fn cards(host: &Host, on_close: &Callback<()>, lang: Lang) -> Html {
                 <button type="button" class="gallery-card" {onclick}>
                     <span class="gallery-title">
                         <b>{ title(exercise, lang) }</b>
-                        if is_passed(exercise) {
+                        if is_passed(host, exercise) {
                             <span class="pill good">{ icon(Icon::Check) }{ words::PASSED.get(lang) }</span>
                         }
                     </span>

@@ -4,6 +4,7 @@
 
 use crate::host::links::{self, link_to};
 use crate::host::mode::Mode;
+use crate::host::student::{Students, owner};
 use crate::host::{Host, storage};
 use crate::platform::dom;
 use quorate::model::Time;
@@ -87,6 +88,10 @@ impl Open {
         if let Some(recorded) = recorded {
             link.push_str(&format!("&record={recorded}"));
         }
+        if owner(&self.opened).is_some() {
+            // Unlike a submission, this address stays in the browser's history. See `opening::withheld`.
+            link.push_str("&draft=1");
+        }
         (link, is_copy.then(|| link_to(host, original, original)))
     }
 }
@@ -95,7 +100,10 @@ impl Address {
     /// The address of a session. `holds` is the fragment from which the session was opened, if any.
     pub(super) fn of(session: &Session, mode: Mode, holds: Option<String>) -> Self {
         let open = Open::of(session, mode);
-        let received = holds.as_ref().filter(|_| open.has_original).map(|_| Rc::clone(&open.scenario));
+        let received = holds
+            .as_ref()
+            .filter(|_| open.has_original || open.goal.is_some())
+            .map(|_| Rc::clone(&open.scenario));
         let written = holds.map(|fragment| (fragment, open.clone()));
         Self { written, open, at_ms: f64::MIN, seen: dom::fragment(), received }
     }
@@ -154,7 +162,7 @@ impl Address {
         }
         if self.is_behind() {
             let (link, made_from) = self.open.links(host);
-            self.store(&link, made_from.as_deref());
+            self.store(host, &link, made_from.as_deref());
         }
     }
 
@@ -163,13 +171,16 @@ impl Address {
         // In a frame, new entries would be steps back in the surrounding page.
         let is_another = is_another && !self.holds(&link) && !dom::is_framed();
         dom::set_fragment(&link, made_from.as_deref(), is_another);
-        self.store(&link, made_from.as_deref());
+        self.store(host, &link, made_from.as_deref());
         self.written = Some((link, self.open.clone()));
         (self.at_ms, self.seen) = (dom::now_ms(), dom::fragment());
     }
 
     /// Stores a link for the next visit, with that of the original if the scenario was changed.
-    fn store(&self, link: &str, made_from: Option<&str>) {
+    fn store(&self, host: &Host, link: &str, made_from: Option<&str>) {
+        if owner(&self.open.opened).is_some() && !host.state::<Students>().owns(&self.open.opened) {
+            return;
+        }
         let is_received =
             self.received.as_ref().is_some_and(|received| Rc::ptr_eq(received, &self.open.scenario));
         // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.

@@ -3,6 +3,7 @@
 
 use crate::host::mode::field;
 use crate::host::storage::{self, Kept};
+use crate::host::student::{Students, owner};
 use crate::platform::dom;
 use crate::script;
 use crate::words::{self, say};
@@ -82,6 +83,22 @@ pub(crate) fn waits(scenario: &Scenario, original: Option<&Scenario>) -> bool {
     script::waits(scenario) || original.is_some_and(script::waits)
 }
 
+/// The student's copy of a handout to which a scenario belongs, if any.
+fn signed<'a>(scenario: &'a Scenario, original: Option<&'a Scenario>) -> Option<&'a Scenario> {
+    original.into_iter().chain([scenario]).find(|copy| owner(copy).is_some())
+}
+
+/// The unsigned handout to open instead of the address, if another student has left that in the browser's history.
+pub(crate) fn withheld(
+    scenario: &Scenario,
+    original: Option<&Scenario>,
+    students: &Students,
+    lang: Lang,
+) -> Option<Scenario> {
+    let copy = signed(scenario, original).filter(|_| field(&dom::fragment(), "draft").is_some())?;
+    students.has_left(owner(copy)?).then(|| script::homework::blank(copy, lang))
+}
+
 /// The session at the start, given what the address names. It fails if a script's interpreter cannot be fetched: opening
 /// something else would replace the address.
 pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Result<Opened, Text> {
@@ -97,7 +114,11 @@ pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -
     let mut complaint = None;
     match named {
         Ok(Some(found)) => {
-            return resumed(found, original(), task(&dom::fragment()), true, complaint_about_original(lang))
+            let original = original();
+            if let Some(blank) = withheld(&found.0, original.as_deref(), &Students::default(), lang) {
+                return resumed((blank, None), None, None, false, None).await;
+            }
+            return resumed(found, original, task(&dom::fragment()), true, complaint_about_original(lang))
                 .await;
         }
         Ok(None) => {}
@@ -105,7 +126,13 @@ pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -
     }
     match storage::session() {
         Some(Kept { found: Ok(found), made_from: kept, link }) => {
-            return resumed(found, made_from(&link, &kept), task(&link), false, complaint).await;
+            let original = made_from(&link, &kept);
+            // The next visitor may be another student.
+            if let Some(copy) = signed(&found.0, original.as_deref()) {
+                return resumed((script::homework::blank(copy, lang), None), None, None, false, complaint)
+                    .await;
+            }
+            return resumed(found, original, task(&link), false, complaint).await;
         }
         Some(Kept { found: Err(refusal), .. }) => {
             storage::forget_session();

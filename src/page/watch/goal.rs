@@ -41,15 +41,16 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
     let found = host.read(|session| session.trial().map(|(goal, trial)| (goal.clone(), trial.clone())));
-    let reached =
-        found.as_ref().map(|(_, trial)| trial).filter(|trial| trial.is_reached() && !trial.is_shown);
+    // Progress on a handout belongs to its student, not to the browser.
+    let tracked = found.as_ref().filter(|_| !host.read(super::is_handout));
+    let reached = tracked.map(|(_, trial)| trial).filter(|trial| trial.is_reached() && !trial.is_shown);
     use_effect_with(reached.map(|trial| (trial.id.clone(), trial.number.0)), |reached| {
         if let Some((id, goal)) = reached {
             storage::keep_goal(id, *goal);
         }
     });
     // Whether the goal had been reached before, from the time when the card first showed it.
-    let known = found.as_ref().map(|(_, trial)| (trial.id.clone(), trial.number.0));
+    let known = tracked.map(|(_, trial)| (trial.id.clone(), trial.number.0));
     let before =
         use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::has_goal(id, *goal)));
     let Some((goal, trial)) = found else { return html! { <div class="goal"></div> } };

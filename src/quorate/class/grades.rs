@@ -17,6 +17,8 @@ pub struct Grades {
     pub people: Vec<Person>,
     /// What could not be graded, in the order of the list.
     pub problems: Vec<Problem>,
+    /// Rows and links that were graded as one student's, but could belong to several students.
+    pub warnings: Vec<Problem>,
 }
 
 /// Where the lesson of some grades comes from.
@@ -49,6 +51,10 @@ pub struct Person {
     pub answers: Vec<Option<usize>>,
     /// A number, from 1, that all people have whose attempts and answers are identical.
     pub group: Option<usize>,
+    /// For an exercise, the check that their code failed.
+    pub failed_check: Option<Words>,
+    /// Whether grading was interrupted before all of their rows were graded.
+    pub(crate) is_pending: bool,
 }
 
 /// An attempt at a goal.
@@ -61,7 +67,7 @@ pub struct Attempt {
     pub link: String,
 }
 
-/// Something in a row of the list that could not be graded.
+/// Something in a row of the list that could not be graded, or that the teacher should check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Problem {
@@ -112,6 +118,7 @@ impl Grades {
         }
         let points = said!(lang, "points of {all}", all = goals + questions);
         heading.extend([points, said!(lang, "identical group"), said!(lang, "problems")]);
+        heading.extend(exercise_set_by(&self.lesson).map(|_| said!(lang, "failed check")));
         let rows = (0..self.people.len()).map(|person| self.row(person, lang));
         let line =
             |row: Vec<String>| row.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n";
@@ -130,9 +137,13 @@ impl Grades {
                 answer.and_then(|own| question.answers.get(own)).cloned().unwrap_or_default();
             row.extend([mark(is_right), names.authored(text.get(lang))]);
         }
-        let problems = self.problems.iter().filter(|problem| problem.person == place);
-        let problems: Vec<&str> = problems.map(|problem| problem.why.get(lang)).collect();
+        let problems = self.problems.iter().chain(&self.warnings).filter(|problem| problem.person == place);
+        let mut problems: Vec<String> = problems.map(|problem| problem.why.get(lang).to_owned()).collect();
+        problems
+            .extend(person.is_pending.then(|| said!(lang, "not graded, because grading was interrupted.")));
         row.extend([number(self.points(person)), number(person.group), problems.join(" ")]);
+        let failed_check = person.failed_check.as_ref().map_or("", |check| check.get(lang));
+        row.extend(exercise_set_by(&self.lesson).map(|_| failed_check.to_owned()));
         row
     }
 }

@@ -33,8 +33,8 @@ pub struct Grading {
     link: String,
     /// The goals that each copy reaches, by its link: many students make the same one. `None` is not decided.
     known: BTreeMap<String, Option<Vec<bool>>>,
-    /// The mark for each code that was tested; `None` if its test has not decided.
-    tested: BTreeMap<String, Option<Attempt>>,
+    /// The mark and the failed check for each code that was tested; `None` if its test has not decided.
+    tested: BTreeMap<String, Option<(Attempt, Option<Words>)>>,
     /// The questions that each person has answered or had shown, by person and question.
     answered: Vec<(usize, usize)>,
     grades: Grades,
@@ -72,7 +72,13 @@ impl Grading {
             known: BTreeMap::new(),
             tested: BTreeMap::new(),
             answered: Vec::new(),
-            grades: Grades { lesson, source: Source::Given, people: Vec::new(), problems: Vec::new() },
+            grades: Grades {
+                lesson,
+                source: Source::Given,
+                people: Vec::new(),
+                problems: Vec::new(),
+                warnings: Vec::new(),
+            },
         })
     }
 
@@ -94,6 +100,13 @@ impl Grading {
         (self.rows.len() + self.graded) as f64 / (2 * self.entries.len()) as f64
     }
 
+    /// The number of rows that are graded, and the total number of rows.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn rows_graded(&self) -> (usize, usize) {
+        (self.graded, self.entries.len())
+    }
+
     /// The script that the next step would test, which takes seconds. A caller that must not wait so long tests it
     /// elsewhere, and passes the result to [`Self::take_report`].
     #[doc(hidden)]
@@ -111,7 +124,8 @@ impl Grading {
     /// Takes the last report on an [untested](Self::untested) script; `None` if its test could not finish.
     #[doc(hidden)]
     pub fn take_report(&mut self, tested: &Scenario, report: Option<&TestReport>) {
-        let attempt = report.and_then(|report| homework::attempt(tested, report));
+        let attempt = report
+            .and_then(|report| Some((homework::attempt(tested, report)?, homework::failed_check(report))));
         self.tested.insert(tested.script().unwrap_or_default().to_owned(), attempt);
     }
 
@@ -136,7 +150,22 @@ impl Grading {
     #[must_use]
     pub fn finish(mut self) -> Grades {
         while !self.advance() {}
+        self.stop()
+    }
+
+    /// Returns the grades so far. A student with an ungraded row gets no marks, because that row could change them.
+    pub(crate) fn stop(mut self) -> Grades {
+        for row in &self.rows[self.graded..] {
+            if let Some(person) = self.grades.people.get_mut(row.person) {
+                (person.is_pending, person.is_graded, person.failed_check) = (true, false, None);
+                person.attempts.fill(None);
+                person.answers.fill(None);
+            }
+        }
         group_identical(&mut self.grades.people);
+        if exercise_set_by(&self.grades.lesson).is_some() {
+            self.grades.people.iter_mut().for_each(homework::sign_links);
+        }
         self.grades
     }
 
@@ -238,6 +267,38 @@ impl Grading {
         }
         let problem = |why| Problem { line: entry.line, name: entry.name.clone(), person, why };
         self.grades.problems.extend(problems.into_iter().map(problem));
+        let warnings = [self.merged_rows(place), self.merged_links(place)];
+        self.grades.warnings.extend(warnings.into_iter().flatten().map(problem));
+    }
+
+    /// The warning for the first of a person's rows, if there are several. Even an ID may be that of a whole group.
+    fn merged_rows(&self, place: usize) -> Option<Words> {
+        let person = Some(self.rows[place].person).filter(|person| self.firsts[*person] == place)?;
+        let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.person == person);
+        let lines: Vec<String> = rows.map(|(_, entry)| entry.line.to_string()).collect();
+        let lines = (lines.len() > 1).then(|| lines.join(", "))?;
+        Some(match self.entries[place].id.as_str() {
+            "" => words!(
+                "lines {lines} were graded as one student because they have the same name. If they are \
+                 different students, add a “Student ID” column.",
+                lines = lines.as_str()
+            ),
+            id => words!(
+                "lines {lines} were graded as one student because they have the same ID, “{id}”.",
+                lines = lines.as_str(),
+                id
+            ),
+        })
+    }
+
+    /// The warning for a row that may contain two students.
+    fn merged_links(&self, place: usize) -> Option<Words> {
+        let text = self.entries[place].second_name.as_deref()?;
+        Some(words!(
+            "all links in this row were graded as one student. If “{text}” is another student, move that \
+             student to a separate row.",
+            text
+        ))
     }
 
     /// The signature that counts for a person: of those in their links, the first that fits their name best.
@@ -302,9 +363,11 @@ impl Grading {
         }
         if let Some(code) = code {
             let attempt = self.tested.get(code).cloned().flatten();
-            let attempt = attempt.ok_or_else(|| words!("the tests for this code did not finish."))?;
+            let (attempt, failed_check) =
+                attempt.ok_or_else(|| words!("the tests for this code did not finish."))?;
             if attempt.is_reached || person.reached().all(|is_reached| !is_reached) {
                 person.attempts = vec![Some(attempt)];
+                person.failed_check = failed_check;
             }
             person.is_graded = true;
             return Ok(());

@@ -21,14 +21,17 @@ const WORDS: [(Column, &str); 8] = [
     (Column::Link, "link links url address answer submission lien enlace 链接 地址 网址"),
     (Column::Time, "time timestamp date zeitstempel horodateur 时间 日期"),
     (Column::Other, "file group team course class lesson assignment teacher comment comments 班级 课程"),
-    (Column::Id, "username login account matrikelnummer 学号 账号"),
+    (Column::Id, "username userid studentid login account matrikelnummer 学号 账号"),
     (Column::Number, "id number no"),
     (
         Column::Name,
-        "name names surname firstname lastname vorname nachname nom prénom nombre apellido 姓名 名字",
+        "name names fullname studentname surname firstname lastname vorname nachname nom prénom nombre apellido 姓名 名字",
     ),
     (Column::Name, "student students pupil participant 学生"),
 ];
+
+/// Things whose name or ID is not a student's, as in “Quiz name”.
+const THINGS: &str = "quiz test exam exercise homework task activity form survey section 测验 考试 作业 问卷";
 
 impl Column {
     /// Whether its cells can tell people apart.
@@ -42,12 +45,37 @@ impl Column {
             head.split(|letter: char| !letter.is_alphabetic()).any(|own| own == word)
                 || word.starts_with(|first| first >= '\u{2e80}') && head.contains(word)
         };
+        let stem = stem(&head);
+        let mut attributes = THINGS.split(' ').filter_map(|thing| stem.strip_prefix(thing));
+        if attributes.any(|attribute| ["name", "id", "名字"].contains(&attribute)) {
+            return Self::Other;
+        }
         match WORDS.iter().find(|(_, words)| words.split(' ').any(has)).map(|(column, _)| *column) {
             Some(Self::Number) if has("student") => Self::Id,
             Some(Self::Number) if has("name") => Self::Name,
             column => column.unwrap_or(Self::Other),
         }
     }
+}
+
+/// A heading without its numbering, so that “Name 1” and “name B” compare equal.
+pub(super) fn stem(head: &str) -> String {
+    head.to_lowercase().split(|letter: char| !letter.is_alphabetic()).filter(|word| word.len() > 1).collect()
+}
+
+/// The first column of each list, if a table has several lists side by side. Each list has a group of columns for the
+/// student, which begins with the same heading, and a group for links.
+pub(super) fn list_starts(heading: &[String], has_links: impl Fn(usize) -> bool) -> Option<Vec<usize>> {
+    let columns = heading.iter().map(|head| Column::of(head)).enumerate().filter_map(|(place, column)| {
+        let is_link = column == Column::Link || has_links(place);
+        (is_link || column == Column::Name || column.identifies()).then_some((place, is_link))
+    });
+    let mut groups: Vec<(usize, bool)> = columns.collect();
+    groups.dedup_by_key(|(_, is_link)| *is_link);
+    let mut students = groups.iter().filter(|(_, is_link)| !is_link).map(|(place, _)| stem(&heading[*place]));
+    let first = students.next()?;
+    (groups.len() > 2 && groups.len().is_multiple_of(2) && students.all(|other| other == first))
+        .then(|| groups.iter().step_by(2).map(|(place, _)| *place).collect())
 }
 
 /// How many cells of a row are known headings; 0 if it may be a student's, such as `Ann,I have lost my link`.

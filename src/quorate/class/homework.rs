@@ -1,8 +1,8 @@
 //! An exercise of the course as homework: students get its skeleton, hand in their code, and its test grades that.
 
-use super::grades::Attempt;
+use super::grades::{Attempt, Person};
 use crate::course::{Exercise, TestReport, exercise_of};
-use crate::scenario::{Scenario, from_json, to_link};
+use crate::scenario::{Scenario, Words, from_json, from_link, to_link};
 
 /// The exercise that a scenario sets: the one that its script names, unless its story has tasks.
 #[doc(hidden)]
@@ -29,4 +29,22 @@ pub(super) fn attempt(tested: &Scenario, report: &TestReport) -> Option<Attempt>
     }
     let failed = from_json(&failure.document).ok();
     Some(Attempt { is_reached: false, link: to_link(failed.as_ref().unwrap_or(tested), None) })
+}
+
+/// The name of the check that failed, or the cause if the test could not start.
+pub(super) fn failed_check(report: &TestReport) -> Option<Words> {
+    let failure = report.failure.as_ref()?;
+    let check = report.checks.iter().find(|check| check.passed == Some(false));
+    Some(check.map_or(&failure.sentence, |check| &check.name).clone())
+}
+
+/// Adds the student's name to the link to their code, so that the playground does not save it as the teacher's draft.
+pub(super) fn sign_links(person: &mut Person) {
+    for attempt in person.attempts.iter_mut().flatten() {
+        if let Ok(Some((mut scenario, at))) = from_link(&attempt.link) {
+            scenario.id.clear();
+            scenario.handout.get_or_insert_default();
+            attempt.link = to_link(&scenario.signed(&person.name), at);
+        }
+    }
 }

@@ -7,7 +7,7 @@ const SCHEMES: [&str; 5] = ["https://", "http://", "file://", "https%3A", "http%
 /// The fields that name a scenario.
 const FIELDS: [&str; 3] = ["s=", "scenario=", "json="];
 /// The fields that may follow that one.
-const LATER_FIELDS: [&str; 5] = ["t", "open", "goal", "of", work::FIELD];
+const LATER_FIELDS: [&str; 6] = ["t", "open", "goal", "of", "draft", work::FIELD];
 /// The narrowest width at which links are wrapped.
 const WIDTH_LEAST: usize = 30;
 /// The length from which no name completes a truncated link by chance.

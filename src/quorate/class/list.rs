@@ -1,10 +1,10 @@
 //! Reads a class list: lines of `name,link`, or a table as spreadsheets and forms export it.
 
-use super::heading::{Column, likeness};
+use super::heading::{Column, likeness, list_starts, stem};
 use super::links::{is_ours, split, unwrapped};
 use super::names::{is_alike, is_same_name};
 use csv::{ReaderBuilder, StringRecord};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The separators of columns; the first is the default.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -26,6 +26,8 @@ pub(super) struct Entry {
     is_id_shared: bool,
     /// The links to scenarios, or else whatever stands in their place; empty if nothing does.
     pub(super) links: Vec<String>,
+    /// Text in the row that may be the name of a second student.
+    pub(super) second_name: Option<String>,
 }
 
 impl Entry {
@@ -73,6 +75,24 @@ impl Row {
         self.cells.iter().position(|cell| split(cell).1.into_iter().any(is_ours))
     }
 
+    /// The part of the row in these columns, unless it is blank.
+    fn part(&self, start: usize, end: usize) -> Option<Self> {
+        let cells: Vec<String> = self.cells.iter().take(end).skip(start).cloned().collect();
+        cells.iter().any(|cell| !cell.is_empty() && !is_time(cell)).then_some(Self { cells, ..*self })
+    }
+
+    /// The first text between two of its links, other than a conjunction.
+    fn text_between(&self, links: &[String]) -> Option<String> {
+        let text = self.cells.join(" ");
+        let mut rest = text.split_once(links.first()?.as_str())?.1;
+        links[1..].iter().find_map(|link| {
+            let (between, after) = rest.split_once(link.as_str())?;
+            rest = after;
+            let between = between.trim_matches(|letter: char| !letter.is_alphanumeric());
+            (!["", "and", "or", "和"].contains(&between)).then(|| one_line(between))
+        })
+    }
+
     /// Whether a separator stands right beside a link.
     fn is_separated(&self) -> bool {
         self.cells.len() > 1
@@ -101,6 +121,29 @@ pub(super) fn entries(text: &str) -> Result<Vec<Entry>, Unclosed> {
         Some((_, place)) => (rows[place.0].cells.as_slice(), &rows[place.0 + 1..]),
         None => (&[][..], rows.as_slice()),
     };
+    let has_links = |column: usize| {
+        rows.iter().filter_map(|row| row.cells.get(column)).any(|cell| split(cell).1.into_iter().any(is_ours))
+    };
+    let mut entries = match list_starts(heading, has_links) {
+        Some(starts) => side_by_side(heading, rows, &starts),
+        None => entries_under(heading, rows),
+    };
+    mark_shared_ids(&mut entries);
+    Ok(entries)
+}
+
+/// The entries of the lists that start in these columns, one list after the other.
+fn side_by_side(heading: &[String], rows: &[Row], starts: &[usize]) -> Vec<Entry> {
+    let ends = starts.iter().copied().skip(1).chain([usize::MAX]);
+    let list = |(&start, end): (&usize, usize)| {
+        let rows: Vec<Row> = rows.iter().filter_map(|row| row.part(start, end)).collect();
+        entries_under(&heading[start..end.min(heading.len())], &rows)
+    };
+    starts.iter().zip(ends).flat_map(list).collect()
+}
+
+/// The entries of one list. Its heading may be empty.
+fn entries_under(heading: &[String], rows: &[Row]) -> Vec<Entry> {
     let columns: Vec<Column> = heading.iter().map(|head| Column::of(head)).collect();
     let headed = columns.iter().position(|column| *column == Column::Link);
     let link_column = headed.or_else(|| rows.iter().find_map(Row::link_column));
@@ -108,11 +151,12 @@ pub(super) fn entries(text: &str) -> Result<Vec<Entry>, Unclosed> {
         rows.iter().filter(|row| row.cells.get(column).is_some_and(|cell| is_zero(cell))).count()
     };
     let zero_column = (0..columns.len()).find(|column| columns[*column].identifies() && zeros(*column) == 1);
-    let table = Table { columns, zero_column, link_column };
-    let mut entries: Vec<Entry> =
-        rows.iter().filter(|row| row.cells != heading).map(|row| table.entry(row)).collect();
-    mark_shared_ids(&mut entries);
-    Ok(entries)
+    let mut stems = BTreeSet::new();
+    let second_name_column = (0..columns.len())
+        .find(|column| columns[*column] == Column::Name && !stems.insert(stem(&heading[*column])));
+    let first_link_column = rows.iter().filter_map(Row::link_column).min().unwrap_or(usize::MAX);
+    let table = Table { columns, zero_column, link_column, first_link_column, second_name_column };
+    rows.iter().filter(|row| row.cells != heading).map(|row| table.entry(row)).collect()
 }
 
 /// Marks the line numbers that stand for names with `#` where people go by numbers, so that none is anybody's name or id.
@@ -180,6 +224,10 @@ struct Table {
     zero_column: Option<usize>,
     /// The column in which links usually stand.
     link_column: Option<usize>,
+    /// The leftmost column in which any row has a link.
+    first_link_column: usize,
+    /// A column that repeats the heading of an earlier name column.
+    second_name_column: Option<usize>,
 }
 
 impl Table {
@@ -212,7 +260,16 @@ impl Table {
         let zero = self.zero_column.and_then(|column| row.cells.get(column)).filter(|cell| is_zero(cell));
         let name = name.or_else(|| zero.cloned()).or_else(|| beside(&cells, column));
         let (is_anonymous, name) = (name.is_none(), name.unwrap_or_else(|| row.line.to_string()));
-        Entry { line: row.line, name, is_anonymous, typed, id, is_id_shared: false, links }
+        let second_name =
+            self.second_name_column.and_then(|column| row.cells.get(column)).map(|cell| label(cell));
+        let second_name = second_name
+            .filter(|name| !name.is_empty() && links.len() > 1)
+            .or_else(|| row.text_between(&links));
+        // The first of two students in a row may have no link.
+        let mut skipped = row.cells.iter().take(column).skip(self.first_link_column).skip(1);
+        let second_name = second_name
+            .or_else(|| skipped.find(|cell| !cell.is_empty() && !is_moved).map(|cell| label(cell)));
+        Entry { line: row.line, name, is_anonymous, typed, id, is_id_shared: false, links, second_name }
     }
 
     /// The name of a signed-in account, or nothing. Microsoft Forms writes it after two times and the mail address.

@@ -1,18 +1,28 @@
 //! `quorate grade`, also spelled `verify --links`: reports the grades of a class.
 
+use super::interrupt::Interrupt;
+use super::progress::Ticker;
 use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, Failure, complain, input, source};
 use crate::ask::csv::quoted;
 use crate::class::{Grades, Grading, Person, Problem, Source};
+use crate::course::whole_test;
 use crate::model::{Lang, said};
 use clap::Args;
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::thread;
+use std::time::Duration;
+
+/// How often Ctrl-C is checked while a script is being tested.
+const POLL: Duration = Duration::from_millis(50);
 
 /// The arguments of `quorate grade`.
 #[derive(Args)]
 #[command(after_help = "\
 Prints one line per student, with a symbol for each goal: ✓ reached, · not reached, ? no link could be graded.
+Ctrl-C prints the grades so far.
 
 Examples:
   quorate grade primary-backup/split-brain class.csv
@@ -21,7 +31,7 @@ pub(super) struct Options {
     /// The lesson or exercise: a file, the name of a gallery scenario, or a link.
     lesson: String,
     /// The file of submissions, or `-` for standard input. It contains a name and links on each line, or a
-    /// table exported from a spreadsheet or form.
+    /// table exported from a spreadsheet or form. It can have up to 64 MB.
     file: PathBuf,
     /// Print the grades as CSV: the name, then 1 or 0 for each goal.
     #[arg(long)]
@@ -75,15 +85,69 @@ pub(crate) fn grade(
         // Grading needs only the fields of a solution, so it goes on.
         complain(&Failure::Input(format!("{word}: {}", refusal.sentence(lang))));
     }
-    let (list, text) = (input::name(file), input::whole(file, lang)?);
-    let grades = Grading::new(lesson, &list, &text).map(Grading::finish);
-    if !grades.as_ref().is_ok_and(|grades| grades.people.iter().any(|person| person.is_graded))
+    let (list, text) = (input::name(file), input::whole(file, input::LIST_MAX_MB, lang)?);
+    let mut grading = Grading::new(lesson, &list, &text);
+    let interrupt = Interrupt::catch_once()?;
+    if let Ok(grading) = &mut grading {
+        advance(grading, &interrupt, lang)?;
+    }
+    let grades = grading.map(Grading::stop);
+    if !interrupt.is_caught()
+        && !grades.as_ref().is_ok_and(|grades| grades.people.iter().any(|person| person.is_graded))
         && let Some(refusal) = misplaced(file, &text, &[Content::Link, Content::Links], lang)
     {
         return Err(refusal);
     }
     let grades = grades.map_err(|why| Failure::Input(why.get(lang).to_owned()))?;
-    let Grades { lesson, source, people, problems } = &grades;
+    let reported = report(&grades, word, &list, format, lang, &mut interrupt.rescuing(out));
+    if !interrupt.is_caught() {
+        return reported;
+    }
+    if let Err(failure) = reported {
+        complain(&failure);
+    }
+    let n = grades.people.iter().filter(|person| person.is_graded).count();
+    complain(&said!(lang, "interrupted. The grades are incomplete. Students graded so far: {n}.", n));
+    Ok(interrupt.pass_on())
+}
+
+/// Grades until all rows are done or Ctrl-C is pressed, and shows the progress.
+fn advance(grading: &mut Grading, interrupt: &Interrupt, lang: Lang) -> std::io::Result<()> {
+    let mut ticker = Ticker::start();
+    let mut continues = |grading: &Grading| {
+        let (n, all) = grading.rows_graded();
+        ticker.tick(|| said!(lang, "{n} of {all} submissions graded", n, all));
+        !interrupt.is_caught()
+    };
+    while continues(grading) {
+        if let Some(scenario) = grading.untested() {
+            // A test can take minutes, so Ctrl-C does not wait for it.
+            let (tested, (sender, receiver)) = (scenario.clone(), channel());
+            thread::Builder::new().spawn(move || _ = sender.send(whole_test(&tested)))?;
+            while continues(grading) {
+                let report = receiver.recv_timeout(POLL);
+                if report != Err(RecvTimeoutError::Timeout) {
+                    grading.take_report(&scenario, report.ok().flatten().as_ref());
+                    break;
+                }
+            }
+        } else if grading.advance() {
+            break;
+        }
+    }
+    Ok(())
+}
+
+/// Prints the grades and their problems. `word` and `list` name the lesson and the class list.
+fn report(
+    grades: &Grades,
+    word: &str,
+    list: &str,
+    format: Format,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<u8, Failure> {
+    let Grades { lesson, source, people, problems, warnings } = grades;
     let (has_goals, has_questions) = (grades.goals() > 0, lesson.questions().next().is_some());
     let has_answers = people.iter().flat_map(|person| &person.answers).any(Option::is_some);
     if format != Format::Table && has_questions && (has_answers || !has_goals) {
@@ -101,17 +165,17 @@ pub(crate) fn grade(
             id = lesson.id
         ));
     }
-    for Problem { line, name, why, .. } in problems {
+    for Problem { line, name, why, .. } in warnings.iter().chain(problems) {
         complain(&format!("{list}:{line}: {name}: {}", why.get(lang)));
     }
     match format {
-        Format::Marks | Format::Csv => print_goals(people, format, out)?,
+        Format::Marks | Format::Csv => print_goals(people, format, lang, out)?,
         Format::Table => grades.csv(lang).lines().try_for_each(|row| writeln!(out, "{row}"))?,
     }
     Ok(if problems.is_empty() { 0 } else { BAD_INPUT })
 }
 
-fn print_goals(people: &[Person], format: Format, out: &mut impl Write) -> std::io::Result<()> {
+fn print_goals(people: &[Person], format: Format, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
     for person @ Person { name, id, is_graded, .. } in people {
         let is_shared = people.iter().filter(|other| other.name == *name).count() > 1;
         let who = if is_shared && !id.is_empty() { format!("{name} ({id})") } else { name.clone() };
@@ -119,10 +183,22 @@ fn print_goals(people: &[Person], format: Format, out: &mut impl Write) -> std::
             let mark = |is_reached| if is_reached { yes } else { no };
             person.reached().map(|is_reached| if *is_graded { mark(is_reached) } else { none }).collect()
         };
+        let remark = match &person.failed_check {
+            Some(check) => {
+                Some(said!(lang, "{who}: failed “{check}”", who = who.as_str(), check = check.get(lang)))
+            }
+            None => {
+                person.is_pending.then(|| said!(lang, "{who}: not graded (interrupted)", who = who.as_str()))
+            }
+        };
         if format == Format::Csv {
+            // This format has no header, so another column would be read as a goal.
+            if let Some(remark) = &remark {
+                complain(remark);
+            }
             writeln!(out, "{},{}", quoted(&who), marks("1", "0", "").join(","))?;
         } else {
-            writeln!(out, "{} {who}", marks("✓", "·", "?").concat())?;
+            writeln!(out, "{} {}", marks("✓", "·", "?").concat(), remark.unwrap_or(who))?;
         }
     }
     Ok(())

@@ -215,6 +215,13 @@ impl Session {
         before.clone().zip(std::iter::once(&*self.scenario).chain(before))
     }
 
+    /// Clears the undo and redo lists.
+    #[doc(hidden)]
+    pub fn clear_history(&mut self) {
+        self.undo.clear();
+        self.redo.clear();
+    }
+
     /// Puts the present scenario on the undo list and clears the redo list.
     fn remember(&mut self) {
         self.redo.clear();

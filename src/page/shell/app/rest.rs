@@ -11,7 +11,7 @@ use crate::dialogs::search::SearchDialog;
 use crate::dialogs::share::Share;
 use crate::host::asked::{Controls, View};
 use crate::host::mode::{Mode, has_table};
-use crate::host::searches::Kind;
+use crate::host::searches::{Kind, Searches};
 use crate::host::{Host, Page, Shown, Step, Tab, Wish};
 use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
@@ -165,6 +165,9 @@ fn needs_simulation(msg: &Msg) -> bool {
 }
 
 fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
+    if class::follow_owner(&app.host) {
+        app.searches = Searches::default();
+    }
     class::follow(&app.host, app.mode == Mode::Present);
     keep(app, ctx, has_acted);
 }
@@ -194,6 +197,13 @@ fn on_address(app: &mut App) {
         }
         Ok(Some((scenario, at))) => {
             app.host.read(|session| app.address.leave(&app.host, session, app.mode));
+            let (students, lang) = (app.host.state(), app.host.lang());
+            if let Some(blank) = opening::withheld(&scenario, original.as_deref(), &students, lang) {
+                app.host.act(Action::Open(Box::new(blank), None));
+                app.see(app.host.read(Mode::usual));
+                app.address = app.host.read(|session| Address::of(session, app.mode, None));
+                return app.address.insist(&app.host);
+            }
             app.host.act(Action::Open(Box::new(scenario), at));
             if let Some(original) = original {
                 app.host.act(Action::MadeFrom(original));

@@ -22,18 +22,22 @@ pub struct Handout {
     pub renames: NodeSet,
     /// The student whose copy this is; empty until it is signed.
     pub student: String,
+    /// Distinguishes handouts of the same exercise; may be empty.
+    pub id: String,
 }
 
 object! {
     /// A student's copy of a lesson.
     pub(in crate::scenario) struct HandoutForm: Handout, |fields, run|
-    [Handout { varies, renames, student }] => {
+    [Handout { varies, renames, student, id }] => {
         /// Whether a submission counts only for the student who signed it.
         varies: Flag.or(false);
         /// The nodes whose names are generated from the student's name.
         renames: Nodes.or(NodeSet::EMPTY);
         /// The name of the student who owns this copy. The playground prompts for it.
         student: Plain(STUDENT_MAX).or(String::new());
+        /// Distinguishes handouts of the same exercise.
+        id: Plain(STUDENT_MAX).or(String::new());
     }
 }
 
@@ -55,7 +59,7 @@ impl Scenario {
         let names = copy.names(Lang::En);
         let is_bare = |node: &NodeId| varies && names.apply(&node.to_string()) == node.to_string();
         let renames = copy.nodes().filter(is_bare).collect();
-        copy.handout = Some(Handout { varies, renames, student: String::new() });
+        copy.handout = Some(Handout { varies, renames, ..Handout::default() });
         copy
     }
 

@@ -114,6 +114,48 @@ test("a class's links become a table of grades", { tag: "@full" }, async ({ page
   await expect(alert(page)).toContainText("form.xlsx is a workbook or an archive.");
 });
 
+test("answers belong to their student, and viewing a submission stores nothing", async ({ page, visitor }) => {
+  const link = await handOut(page);
+  const shared = await visitor();
+  await sign(shared, link, "Ann");
+  await work(shared, "No", 3);
+  const ann = await handIn(shared, "reached");
+  await shared.keyboard.press("Escape");
+  await sign(shared, link, "Bob");
+  await handIn(shared, "not reached");
+  await shared.keyboard.press("Escape");
+  await shared.evaluate(() => history.go(-2));
+  await expect(dialog(shared).getByRole("textbox", { name: "Your name" })).toHaveValue("");
+  await expect(shared.getByRole("banner")).not.toContainText("Ann");
+  await dialog(shared).getByRole("textbox", { name: "Your name" }).fill("ann");
+  await button(dialog(shared), "Begin").click();
+  expect(await handIn(shared, "reached")).toBe(ann);
+
+  const other = await visitor();
+  await other.goto(ann);
+  await expect(alert(other)).toContainText("This work belongs to Ann");
+  await button(other.locator("header"), "Submit").click();
+  await expect(dialog(other).getByRole("listitem").locator("small")).toHaveText(["answered", "reached"]);
+  await expect(dialog(other).getByRole("textbox", { name: "Your answers" })).toHaveCount(0);
+  expect(await other.evaluate(() => Object.keys(localStorage))).toEqual(["quorate.open"]);
+  await dialog(other).getByRole("textbox", { name: "Your name" }).fill("Ann");
+  await button(dialog(other), "Begin").click();
+  expect(await handIn(other, "reached"), "Ann continues on another computer").toBe(ann);
+});
+
+test("a student is warned if answers cannot be stored, and can still submit them", async ({ page, visitor }) => {
+  const student = await visitor();
+  await student.addInitScript(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
+  await student.goto(await handOut(page));
+  await expect(alert(dialog(student))).toContainText("Your work cannot be saved");
+  await dialog(student).getByRole("textbox", { name: "Your name" }).fill("Ann");
+  await button(dialog(student), "Begin").click();
+  await work(student, "No", 3);
+  await expect(alert(student)).toContainText("Your work cannot be saved");
+  await handIn(student, "reached");
+  await expect(alert(dialog(student))).toContainText("Your work cannot be saved");
+});
+
 test("a SCORM package reports its score to a public runtime, and goes on where it was left", { tag: "@full" }, async ({ page, visitor }) => {
   await handOut(page);
   const files = unzipSync(await saved(page, "Save as a SCORM package"));
@@ -133,7 +175,7 @@ test("a SCORM package reports its score to a public runtime, and goes on where i
     const body = { "": '<script src="runtime.js"></script><iframe width="1200" height="760"></iframe>', "runtime.js": runtime }[name] ?? Buffer.from(files[name]);
     return route.fulfill({ body, contentType: name.endsWith(".js") ? "text/javascript" : "text/html" });
   });
-  const launch = async (kept) => {
+  const launch = async (kept, hash = "") => {
     await lms.goto(home);
     await lms.evaluate(([kept, start]) => {
       window.API = new window.Scorm12API({ logLevel: 4 });
@@ -141,7 +183,7 @@ test("a SCORM package reports its score to a public runtime, and goes on where i
       window.calls = [];
       for (const name of ["LMSCommit", "LMSFinish"]) window.API.on(name, () => window.calls.push(name));
       document.querySelector("iframe").src = start;
-    }, [kept, manifest.start]);
+    }, [kept, manifest.start + hash]);
     return lms.frameLocator("iframe");
   };
   const result = () => lms.evaluate(() => [window.API.cmi.core.score.raw, window.API.cmi.core.lesson_status]);
@@ -157,6 +199,13 @@ test("a SCORM package reports its score to a public runtime, and goes on where i
   const again = await launch({ suspend_data: done, core: { entry: "resume" } });
   await button(again.locator("header"), "Submit").click();
   await expect(dialog(again)).toContainText(/Submitting as Lee, Ann\..*Your score is 50 %/s);
+
+  // The platform decides who is working, even if the frame's address is another student's.
+  const { hash } = new URL(lms.frames()[1].url());
+  const next = await launch({ suspend_data: "none", core: { entry: "resume", student_name: "Bo" } }, hash);
+  await expect(next.getByRole("banner")).toContainText("Bo · ");
+  await button(next.locator("header"), "Submit").click();
+  await expect(dialog(next)).toContainText(/Submitting as Bo\..*Your score is 0 %/s);
 
   // The browser keeps the work that the platform refuses, for this attempt only.
   const refused = await launch({ core: { entry: "resume", lesson_location: "first" } });

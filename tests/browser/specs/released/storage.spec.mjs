@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { inflateRawSync } from "node:zlib";
 import { editor, panel } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { kept, traceOf } from "../../support/steps.mjs";
+import { kept, linkTo, traceOf } from "../../support/steps.mjs";
 
 const frozen = (name) => readFileSync(new URL(`../../../released/${name}`, import.meta.url), "utf8");
 const documentIn = (link) => JSON.parse(inflateRawSync(Buffer.from(link.match(/#s=1\.([\w-]+)/)[1], "base64url")));
@@ -72,14 +72,29 @@ test("an address keeps its mode, and the goal that is tried or recorded", async 
   }
 });
 
-test("a student's name and work on a handout come back", async ({ page }) => {
+test("a student's work on a handout comes back under their name", async ({ page }) => {
   const items = JSON.parse(frozen("ea51be13/storage.json"));
   await revisit(page, items);
   const dialog = page.getByRole("dialog");
-  await expect(dialog.getByRole("textbox", { name: "Your name" })).toHaveValue(items["quorate.student"]);
+  await expect(dialog.getByRole("textbox", { name: "Your name" })).toHaveValue("");
+  await dialog.getByRole("textbox", { name: "Your name" }).fill(items["quorate.student"].toLowerCase());
   await dialog.getByRole("button", { name: "Begin", exact: true }).click();
   await page.locator("header").getByRole("button", { name: "Submit", exact: true }).click();
   await expect(dialog.getByRole("listitem").last().locator("small")).toHaveText("reached");
+});
+
+test("a draft from an earlier release continues as homework only for the student who signed last", async ({ page }) => {
+  const items = JSON.parse(frozen("ea51be13/storage.json"));
+  const link = linkTo(JSON.parse(frozen("b030bc42/documents/own.homework.json")));
+  await revisit(page, items, link);
+  for (const [name, count] of [["Bo", 0], [items["quorate.student"], 1]]) {
+    await page.goto(link);
+    await page.getByRole("textbox", { name: "Your name" }).fill(name);
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("banner")).toContainText(`${name} · `);
+    await expect(editor(page)).toContainText("exercise: register");
+    await expect(editor(page).getByText("// By Ann Lee")).toHaveCount(count);
+  }
 });
 
 test("a student's code and passed exercises come back", async ({ page }) => {
