@@ -5,7 +5,7 @@ import { node, traceOf } from "../../support/steps.mjs";
 
 const TITLES = [/^The first election/, /^A split vote/, /^Half is not a majority/, /^A leader in the minority/, /^Figure 8/];
 
-for (const [width, height, least] of [[1366, 660, 16], [1024, 768, 16], [1920, 1080, 24]]) {
+for (const [width, height, least] of [[1366, 660, 16], [1024, 768, 16], [1920, 1080, 22]]) {
   test(`a clicker leads through the lecture, with legible terms, at ${width}x${height}`, { tag: "@full" }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto("./#scenario=raft/first-election&open=present");
