@@ -5,6 +5,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper that panics fails its test")]
 
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -453,6 +454,89 @@ fn a_node_that_misbehaves_is_named_with_its_last_lines() {
         assert!(ended.is(2, sentence).is(2, shown).errors.len() < 4_000);
         assert!(folder.read("n1.log").starts_with("last words"));
     }
+}
+
+#[test]
+fn the_cause_in_a_traceback_is_shown_despite_deep_stacks_and_later_logs() {
+    let folder = Folder::new("tracebacks", json!({}));
+    for (start, frame, end) in [
+        (
+            "Traceback (most recent call last):",
+            "  File \"a.py\", line 1, in f\n    f()\n",
+            "  File \"a.py\", line 7, in get\nNoLeader: 3",
+        ),
+        (
+            "/a.js:7\n  log.at(-1).term\n  ^\nTypeError: no term\n    at get (/a.js:7:3)",
+            "    at f (/a.js:1:1)\n",
+            "",
+        ),
+        (
+            "panic: assignment to entry in nil map\ngoroutine 6 [running]:\nmain.get()\n\t/a.go:7",
+            "main.f()\n\t/a.go:1\n",
+            "",
+        ),
+        (
+            "Exception in thread \"main\" java.lang.RuntimeException\n\tat A.run(A.java:3)",
+            "\tat A.f(A.java:1)\n",
+            "Caused by: java.io.IOException: closed\n\tat A.get(A.java:7)",
+        ),
+        (
+            "thread 'main' panicked at a.rs:7:5:\nindex out of bounds\nstack backtrace:",
+            "   1: a::f\n      at ./a.rs:1:1\n",
+            "",
+        ),
+    ] {
+        let (frames, logs) = (frame.repeat(1_000), "heartbeat\n".repeat(100));
+        fs::write(folder.0.join("trace"), format!("{logs}{start}\n{frames}{end}\n{logs}")).unwrap();
+        let ended = folder.shell("read -r line; cat trace >&2; exit 1");
+        for line in start.lines().chain(end.lines()).chain(["…"]) {
+            ended.is(2, &format!("| {line}\n"));
+        }
+        assert!(ended.errors.lines().count() < 60, "{}", ended.errors);
+    }
+}
+
+#[test]
+fn every_delivered_message_has_a_unique_id_and_its_original_body() {
+    let folder = Folder::new("ids", json!({"nodes": 1, "clients": [client("S1", 0, 1)]}));
+    let body = r#"{"z":123456789012345678901234567890,"id":1.10}"#;
+    let script = format!(
+        r#"echo "$line" > got; read -r line; echo "$line" >> got
+        echo '{{"id":0,"src":"n1","dest":"n1","body":{body}}}'; say lin-tso '"type":"ts","msg_id":1'
+        head -n 2 >> got; answer '"type":"write_ok"'; cat"#
+    );
+    folder.shell(&script).is(0, "");
+    let got = folder.read("got");
+    let ids = got.lines().map(|line| line.parse::<Value>().unwrap()["id"].as_u64().unwrap());
+    assert!(BTreeSet::from_iter(ids).len() == 4 && got.contains(body), "{got}");
+}
+
+#[test]
+fn concurrency_sets_the_number_of_clients() {
+    let folder = Folder::new("concurrency", json!({}));
+    // Each client sends its first request at the start. The first one to arrive ends the run.
+    let script = HANDSHAKE.replace("exec cat >/dev/null", ":") + "read -r line";
+    for (value, clients, warning) in [("1", 1, ""), ("4n", 12, ""), ("20n", 32, "asks for 60 clients")] {
+        folder
+            .run(&["exec", "--concurrency", value, "--timeout", "120000", "--", "sh", "-c", &script])
+            .is(2, warning);
+        let names = BTreeSet::from_iter(folder.events().iter().map(|event| event["process"].to_string()));
+        assert_eq!(names.len(), clients);
+    }
+    for bad in ["0", "0n", "n", "-1", "1.5", "2nn"] {
+        folder
+            .run(&["exec", "--concurrency", bad, "--", "true"])
+            .is(2, "expected a positive number of clients");
+    }
+    folder.run(&["exec", "s.json", "--concurrency", "2n", "--", "true"]).is(2, "--concurrency must be 2");
+}
+
+#[test]
+fn the_verdict_is_printed_if_the_recording_cannot_be_written() {
+    let folder = Folder::new("unwritable", json!({"clients": [client("S1", 0, 1)]}));
+    let ended = folder.shell(r#"read -r line; mkdir quorate-exec.jsonl; answer '"type":"write_ok"'; cat"#);
+    assert_eq!(ended.is(3, "quorate-exec.jsonl: ").answer["verdict"], "linearizable");
+    assert!(!ended.errors.contains("to play the recording"));
 }
 
 #[test]

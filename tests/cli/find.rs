@@ -160,7 +160,7 @@ fn what_is_not_there_is_refused_in_a_sentence() {
 fn a_file_that_cannot_be_written_is_told() {
     let nowhere = place("no/such/folder/found.json");
     let output = ran(&["vote/weights-decide", "--flaw", "counts-heads", "--out", &nowhere]);
-    assert_eq!(code(&output), 2);
+    assert_eq!(code(&output), 3);
     assert!(err(&output).contains("found.json"), "{}", err(&output));
 }
 

@@ -43,6 +43,7 @@ impl Server {
     fn start(folder: &Path, what: &str) -> Self {
         let mut child = quorate(folder, &["serve", what, "--port", "0"])
             .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
             .spawn()
             .expect("a server");
         let mut link = String::new();
@@ -130,6 +131,40 @@ fn serve_answers_head_and_explains_a_refused_host_name() {
 }
 
 #[test]
+fn serve_gives_head_the_length_of_the_body() {
+    let server = Server::start(&scratch("length"), "raft/leader-crash");
+    for path in ["/", "/embed.js", "/nothing"] {
+        let (head, whole) = (server.send("HEAD", path, "localhost", ""), server.get(path));
+        let body = whole.strip_prefix(&head).expect("the same headers");
+        assert!(head.contains(&format!("content-length: {}\r\n", body.len())), "{head}");
+    }
+}
+
+#[test]
+fn serve_accepts_large_cookies_and_prints_nothing_about_bad_connections() {
+    let folder = scratch("cookies");
+    fs::write(folder.join("page/large.wasm"), vec![0; 8 << 20]).expect("a file");
+    let mut server = Server::start(&folder, "raft/leader-crash");
+    let _idle = [(); 12].map(|()| TcpStream::connect(server.address()).expect("a server"));
+    let mut cancelled = TcpStream::connect(server.address()).expect("a server");
+    cancelled.write_all(b"GET /large.wasm HTTP/1.1\r\nHost: localhost\r\n\r\n").expect("a request");
+    cancelled.read_exact(&mut [0]).expect("a response");
+    drop(cancelled);
+    let cookie = |length| format!("Cookie: a=é{}\r\n", "x".repeat(length));
+    for (header, status, text) in [
+        (cookie(200_000), 200, "<head>"),
+        (cookie(2 << 20), 431, "headers exceed 1 MB"),
+        ("no colon\r\n".to_owned(), 400, "not a valid HTTP request"),
+    ] {
+        let answer = server.ask("/", "localhost", &header);
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status}")) && answer.contains(text), "{answer}");
+    }
+    server.child.kill().expect("a server");
+    let errors = std::io::read_to_string(server.child.stderr.take().expect("a pipe"));
+    assert_eq!(errors.expect("text"), "");
+}
+
+#[test]
 fn serve_opens_a_name_by_its_link_and_refuses_a_missing_file() {
     let folder = scratch("name");
     let server = Server::start(&folder, "raft/leader-crash");
@@ -183,11 +218,27 @@ fn every_name_that_is_listed_opens() {
     for line in some.lines().chain(all.lines().take(1)) {
         assert_eq!(ran(&folder, &["link", line.split(' ').next().expect("a name")]).0, 0, "{line}");
     }
-    let (code, none) = ran(&folder, &["list", "leader-crsh"]);
+    let (code, none) = ran(&folder, &["run", "leader-crsh"]);
     assert!(
         code == 2 && none.contains("similar names: raft/leader-crash, ") && none.matches('/').count() == 3,
         "{none}"
     );
+}
+
+#[test]
+fn list_searches_like_the_gallery() {
+    let folder = scratch("list-search");
+    for (args, first) in [
+        (&["list", "etcd"][..], "raft/in-both "),
+        (&["list", "CAP", "theorem"], "raft/cap "),
+        (&["list", "leader-crsh"], "raft/leader-crash "),
+        (&["list", "共享内存"], "abd/write-back "),
+    ] {
+        let (code, found) = ran(&folder, args);
+        assert!(code == 0 && found.starts_with(first), "{args:?}: {found}");
+    }
+    let (code, none) = ran(&folder, &["list", "xyzzy"]);
+    assert!(code == 2 && none.contains("no scenario matches “xyzzy”"), "{none}");
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod find;
 mod installed;
 mod interrupt;
 mod orientation;
+mod outputs;
 mod pages;
 mod render;
 mod sweep;

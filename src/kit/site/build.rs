@@ -2,12 +2,12 @@
 
 use super::fuel;
 use anyhow::{Context, Result, ensure};
-use quorate::cli::www;
+use quorate::cli::{write_file, www};
 use serde_json::Value;
+use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::{env, fs};
 use wasm_bindgen_cli_support::Bindgen;
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -79,8 +79,8 @@ pub(super) fn write(wasm: &Path, folder: &Path) -> Result<()> {
         Bindgen::new().input_path(wasm).out_name("page").web(true)?.typescript(false).generate_output()?;
     fuel::add(bound.wasm_mut())?;
     bound.emit(folder).with_context(|| format!("Cannot write to {}", folder.display()))?;
-    www::FILES.iter().try_for_each(|(name, text)| fs::write(folder.join(name), text))?;
-    Ok(fs::write(index, page())?)
+    www::FILES.iter().try_for_each(|(name, text)| write_file(&folder.join(name), text.as_ref()))?;
+    Ok(write_file(&index, page().as_bytes())?)
 }
 
 /// Quorate's own `index.html`, without the instructions for Trunk and the still picture of its first story.

@@ -4,7 +4,7 @@ mod build;
 mod fuel;
 mod serve;
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use build::Builder;
 use clap::{FromArgMatches, Subcommand};
 use quorate::cli;
@@ -52,7 +52,9 @@ fn execute(mistakes: Option<String>) -> Result<ExitCode> {
     match Site::from_arg_matches(&arguments)? {
         Site::Serve { port, profile } => serve::serve(&Builder::new(profile)?, port)?,
         Site::Build { out, profile } => {
-            build::write(&Builder::new(profile)?.compile()?, &out)?;
+            let builder = Builder::new(profile)?;
+            std::fs::create_dir_all(&out).with_context(|| format!("Cannot write to {}", out.display()))?;
+            build::write(&builder.compile()?, &out)?;
             println!(
                 "Exported the playground to {}. Use its embed.js to embed runs in other pages.",
                 out.display()

@@ -4,7 +4,7 @@ use super::interrupt::Interrupt;
 use super::merged::merged;
 use super::progress::{Ticker, meanwhile};
 use super::readable::{self, Output};
-use super::{BROKEN, Failure, complain, source, unless_gone};
+use super::{BAD_OUTPUT, BROKEN, Failure, complain, output, source, unless_gone};
 use crate::ask::find::{Finding, Query, SECONDS_MAX, flaws, properties};
 use crate::ask::job::{SHARD_FORM, parse_shard};
 use crate::model::{Lang, said};
@@ -12,9 +12,8 @@ use crate::scenario;
 use crate::search::Shard;
 use crate::search::{Finder, as_test};
 use clap::Args;
-use std::fs;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 /// The work that is done between two looks at the clock.
@@ -71,7 +70,7 @@ pub(crate) struct Find {
     /// Write the counterexample to this file as a Rust test.
     #[arg(long, value_name = "FILE")]
     test: Option<PathBuf>,
-    /// Merge the reports from several shards and print the result.
+    /// Merge the reports from several shards and print the result. Each file can have up to 64 MB.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with = "scenario")]
     merge: Vec<PathBuf>,
     #[command(flatten)]
@@ -103,10 +102,7 @@ impl Find {
             return Ok(if object["found"].is_null() { 0 } else { BROKEN });
         };
         let (mut scenario, _) = source::scenario(name, lang)?;
-        if scenario.has_script() {
-            spare_input(name, "--out", self.out.as_deref(), lang)?;
-            spare_input(name, "--test", self.test.as_deref(), lang)?;
-        }
+        output::check(&[name], &[("--out", self.out.as_deref()), ("--test", self.test.as_deref())], lang)?;
         for flaw in &self.flaw {
             let flaw = known_name("--flaw", flaw, &flaws(&scenario), lang)?;
             scenario.settings.set_flaw(flaw, true);
@@ -138,9 +134,10 @@ impl Find {
                 }
             }
         });
+        let mut is_saved = true;
         if let Some((found, _)) = finding.failure() {
-            write_file(self.out.as_deref(), || scenario::to_json_pretty(&found.scenario))?;
-            write_file(self.test.as_deref(), || as_test(&found.scenario))?;
+            is_saved &= output::save(self.out.as_deref(), || scenario::to_json_pretty(&found.scenario));
+            is_saved &= output::save(self.test.as_deref(), || as_test(&found.scenario));
         }
         let (mut report, interrupted) = (finding.report(), interrupt.is_caught());
         if interrupted {
@@ -158,6 +155,9 @@ impl Find {
                 ),
             });
             return Ok(interrupt.pass_on());
+        }
+        if !is_saved {
+            return Ok(BAD_OUTPUT);
         }
         Ok(if finding.failure().is_some() { BROKEN } else { 0 })
     }
@@ -183,19 +183,4 @@ fn progress(finder: &Finder, spent: Duration, lang: Lang) -> String {
         fired,
         rules
     )
-}
-
-/// Refuses an option that would write over the file `name`.
-pub(super) fn spare_input(name: &str, option: &str, path: Option<&Path>, lang: Lang) -> Result<(), Failure> {
-    match (Path::new(name).canonicalize(), path.map(Path::canonicalize)) {
-        (Ok(input), Some(Ok(output))) if input == output => {
-            Err(Failure::Input(said!(lang, "{name}: {option} would overwrite this file.", name, option)))
-        }
-        _ => Ok(()),
-    }
-}
-
-pub(super) fn write_file(path: Option<&Path>, text: impl FnOnce() -> String) -> Result<(), Failure> {
-    let Some(path) = path else { return Ok(()) };
-    fs::write(path, text()).map_err(|error| Failure::Input(format!("{}: {error}.", path.display())))
 }

@@ -9,6 +9,11 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
+/// The size limit for a class list, a list of quorum systems or the reports of a search.
+pub(crate) const LIST_MAX_MB: u64 = 64;
+/// The size limit for the output of one shard of a sweep. It has room for about a million runs.
+pub(crate) const SWEEP_MAX_MB: u64 = 512;
+
 /// The first bytes of files that are mistaken for text files, and what they are.
 const SIGNATURES: [(&[u8], Text); 7] = [
     (b"PK\x03\x04", text!("a workbook, an office document or a ZIP archive")),
@@ -25,9 +30,23 @@ pub(crate) fn name(path: &Path) -> String {
     if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() }
 }
 
-/// The text of a file of any size.
-pub(crate) fn whole(path: &Path, lang: Lang) -> Result<String, Failure> {
-    read(path, usize::MAX, lang)
+/// Like [`read`], but refuses a file or a pipe with more than `most_mb` MB.
+pub(crate) fn whole(path: &Path, most_mb: u64, lang: Lang) -> Result<String, Failure> {
+    let (name, most, mut bytes) = (name(path), most_mb << 20, Vec::new());
+    let mut size = path.metadata().ok().filter(|_| path != Path::new("-")).map_or(0, |known| known.len());
+    if size <= most {
+        let read = open(path).and_then(|file| file.take(most + 1).read_to_end(&mut bytes));
+        size = read.map_err(|error| Failure::Input(format!("{name}: {error}.")))? as u64;
+    }
+    if size > most {
+        return Err(Failure::Input(said!(
+            lang,
+            "{name}: the input must not exceed {most_mb} MB. Split it into smaller files.",
+            name,
+            most_mb
+        )));
+    }
+    text_of(&name, bytes, false, lang)
 }
 
 /// The text of a file, without a byte order mark, and with `\n` for a `\r` that ends a line alone.
@@ -36,12 +55,16 @@ pub(crate) fn whole(path: &Path, lang: Lang) -> Result<String, Failure> {
 /// caller can refuse it.
 pub(crate) fn read(path: &Path, most: usize, lang: Lang) -> Result<String, Failure> {
     let name = name(path);
-    let read = if path == Path::new("-") {
-        beginning(io::stdin().lock(), most)
-    } else {
-        File::open(path).and_then(|file| beginning(file, most))
-    };
+    let read = open(path).and_then(|file| beginning(file, most));
     let (bytes, is_cut) = read.map_err(|error| Failure::Input(format!("{name}: {error}.")))?;
+    text_of(&name, bytes, is_cut, lang)
+}
+
+fn open(path: &Path) -> io::Result<Box<dyn Read>> {
+    Ok(if path == Path::new("-") { Box::new(io::stdin().lock()) } else { Box::new(File::open(path)?) })
+}
+
+fn text_of(name: &str, bytes: Vec<u8>, is_cut: bool, lang: Lang) -> Result<String, Failure> {
     if let Some((_, what)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err(Failure::Input(said!(
             lang,

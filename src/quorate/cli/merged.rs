@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 pub(crate) fn merged(files: &[PathBuf], lang: Lang) -> Result<Value, Failure> {
     let mut whole = Whole::default();
     for file in files {
-        for (number, line) in input::lines(&input::whole(file, lang)?) {
+        for (number, line) in input::lines(&input::whole(file, input::LIST_MAX_MB, lang)?) {
             whole.add(line).map_err(|why| why.failure(file, number, lang))?;
         }
     }

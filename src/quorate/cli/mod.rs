@@ -7,6 +7,7 @@ crate::model::translations!(crate::cli);
 mod check;
 mod class;
 mod compare;
+mod connection;
 mod course;
 mod exec;
 mod explore;
@@ -19,6 +20,7 @@ mod interrupt;
 mod list;
 mod merged;
 mod new;
+mod output;
 mod page;
 mod pages;
 #[cfg(feature = "png")]
@@ -42,6 +44,8 @@ mod verify;
 pub mod www;
 
 pub use installed::{main, whole};
+#[doc(hidden)]
+pub use output::write_file;
 pub use terminal::arguments;
 
 use crate::ask::{self, Export, TraceFormat};
@@ -175,7 +179,8 @@ enum Command {
     /// field shows which phase is treated as the read phase and which as the write phase.
     #[command(after_long_help = quorum::HELP)]
     Quorum {
-        /// Files, names of gallery scenarios, links, or `-` for standard input, which is the default.
+        /// Files, names of gallery scenarios, links, or `-` for standard input, which is the default. Each file can
+        /// have up to 64 MB.
         files: Vec<PathBuf>,
         #[command(flatten)]
         output: readable::Output,

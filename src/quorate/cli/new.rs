@@ -1,7 +1,7 @@
 //! `quorate new`: writes a scenario file, or a package for a protocol of one's own.
 
 use super::page::SOURCE;
-use super::{Failure, source};
+use super::{Failure, output, source};
 use crate::catalogue;
 use crate::model::{Lang, Spec, said};
 use crate::scenario::{Scenario, to_json_pretty};
@@ -46,12 +46,12 @@ fn scenario(file: &Path, from: &str, lang: Lang, out: &mut impl Write) -> Result
         None => to_json_pretty(&Scenario { id: String::new(), ..source::scenario(from, lang)?.0 }),
     };
     let path = file.display();
-    fs::File::create_new(file).and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| {
-        Failure::Input(match error.kind() == ErrorKind::AlreadyExists {
-            true => said!(lang, "{path}: the file already exists.", path),
-            false => format!("{path}: {error}."),
-        })
+    // Reserving the name first ensures that no other file is replaced.
+    fs::File::create_new(file).map_err(|error| match error.kind() == ErrorKind::AlreadyExists {
+        true => Failure::Input(said!(lang, "{path}: the file already exists.", path)),
+        false => output::unwritable(file, &error),
     })?;
+    output::write(file, text).inspect_err(|_| _ = fs::remove_file(file))?;
     let said = said!(lang, "Created {path}. To watch it while you edit:", path);
     writeln!(out, "{said}\n\n  quorate serve {path} --open")?;
     Ok(0)
@@ -90,10 +90,10 @@ fn package(folder: &Path, lang: Lang, out: &mut impl Write) -> Result<u8, Failur
         )
     } else if catalogue::find(id).is_some() || RESERVED.split(' ').any(|word| word == id) {
         said!(lang, "{path}: this name is already taken. Try my-{id}.", path, id)
-    } else if fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some()) {
+    } else if folder.is_file() || fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some()) {
         said!(lang, "{path}: the folder must be new or empty.", path)
     } else {
-        write(folder, id).map_err(|error| Failure::Input(format!("{path}: {error}.")))?;
+        write(folder, id)?;
         let said = said!(lang, "Your protocol is in {path}/src/lib.rs. To test it and watch it run:", path);
         writeln!(out, "{said}\n\n  cd {path}\n  cargo test\n  cargo run -- serve")?;
         return Ok(0);
@@ -101,13 +101,13 @@ fn package(folder: &Path, lang: Lang, out: &mut impl Write) -> Result<u8, Failur
     Err(Failure::Input(refusal))
 }
 
-fn write(folder: &Path, id: &str) -> std::io::Result<()> {
+fn write(folder: &Path, id: &str) -> Result<(), Failure> {
     let name = id[..1].to_uppercase() + &id[1..].replace('-', " ");
     for (file, text) in FILES {
         let text = text.replace("my-protocol", id).replace("my_protocol", &id.replace('-', "_"));
         let file = folder.join(file);
-        fs::create_dir_all(file.parent().unwrap_or(folder))?;
-        fs::write(file, text.replace("My protocol", &name).replace("\"KIT\"", &kit()))?;
+        output::create_folder(file.parent().unwrap_or(folder))?;
+        output::write(&file, text.replace("My protocol", &name).replace("\"KIT\"", &kit()))?;
     }
     Ok(())
 }

@@ -73,7 +73,8 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
         return of_scenario(source::label(word), &source::read(word, lang)?.0, output, lang, out);
     }
     // Joined files have a byte order mark in each part.
-    let (name, text) = (input::name(path), input::whole(path, lang)?.replace("\n\u{feff}", "\n"));
+    let (name, text) =
+        (input::name(path), input::whole(path, input::LIST_MAX_MB, lang)?.replace("\n\u{feff}", "\n"));
     if !has_question(&scenario::unfenced(&text)) {
         match (scenario::from_json(&text), Content::of(path, &text)) {
             (Ok(scenario), _) => return of_scenario(&name, &scenario, output, lang, out),

@@ -1,14 +1,12 @@
 //! `quorate render`: a run as an image.
 
-use super::find::spare_input;
-use super::{Failure, source, span};
+use super::{Failure, output, source, span};
 use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL, story};
 use crate::draw::{Picture, Show, Theme};
 use crate::model::{Lang, Span, Time, said};
 use crate::scenario::{View, Words};
 use clap::{Args, ValueEnum};
-use std::fs;
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::PathBuf;
 
 /// File extensions that promise a format other than SVG or PNG.
@@ -104,7 +102,7 @@ enum Ground {
 
 impl Render {
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        spare_input(&self.scenario, "--out", self.output.as_deref(), lang)?;
+        output::check(&[&self.scenario], &[("--out", self.output.as_deref())], lang)?;
         let is_png = self.is_png(lang)?;
         let is_story = self.story || self.panels;
         if (is_story || self.vary.is_some()) && matches!(self.show, Part::Lanes | Part::Both) {
@@ -154,8 +152,7 @@ impl Render {
             None => out.write_all(text.as_bytes())?,
             Some(file) => {
                 let bytes = if is_png { pixels(&text, lang)? } else { text.into_bytes() };
-                fs::write(file, bytes)
-                    .map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", file.display())))?;
+                output::write(file, bytes)?;
             }
         }
         Ok(0)

@@ -1,20 +1,20 @@
 //! `quorate serve`: serves the page, and one file, to this machine.
 
+use super::connection::{self, HEADERS_MAX};
 use super::page::{INDEX, Page};
 use super::{Failure, complain, input, source};
 use crate::model::{Lang, said};
 use crate::scenario::{DOCUMENT_MAX, from_json, to_link};
 use clap::Args;
-use oxhttp::Server;
-use oxhttp::model::header::{
-    ALLOW, CACHE_CONTROL, CONTENT_TYPE, ETAG, IF_NONE_MATCH, X_CONTENT_TYPE_OPTIONS,
-};
-use oxhttp::model::{Body, HeaderValue, Method, Request, Response, StatusCode};
+use http::header::{ALLOW, CACHE_CONTROL, CONTENT_TYPE, ETAG, HOST, IF_NONE_MATCH, X_CONTENT_TYPE_OPTIONS};
+use http::uri::Authority;
+use http::{HeaderValue, Method, Request, Response, StatusCode};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::Write;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
+use std::thread;
 use std::time::UNIX_EPOCH;
 
 /// The arguments of `quorate serve`.
@@ -42,7 +42,7 @@ pub(super) fn serve(
     let named = options.scenario.as_deref().filter(|_| file.is_none());
     let fragment = named.map(|name| fragment(name, lang)).transpose()?.unwrap_or_default();
     let taken = |error: std::io::Error| {
-        let (port, error) = (options.port, error.to_string());
+        let (port, error) = (options.port, error.kind().to_string());
         Failure::Input(said!(
             lang,
             "cannot listen on port {port} ({error}). Choose another port with --port.",
@@ -50,9 +50,8 @@ pub(super) fn serve(
             error
         ))
     };
-    // The server cannot tell which port it got, and the page may take long to build.
-    let address = TcpListener::bind((Ipv4Addr::LOCALHOST, options.port)).and_then(|free| free.local_addr());
-    let address = address.map_err(taken)?;
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, options.port)).map_err(taken)?;
+    let address = listener.local_addr().map_err(taken)?;
     let mut page = page()?;
     // A service worker would outlive this server, and answer for the next program on its port.
     page.edit("data-offline=\"offline.js\"", "data-offline");
@@ -61,13 +60,14 @@ pub(super) fn serve(
         page.edit("</head>", "<script type=\"module\" src=\"follow.js\"></script></head>");
     }
     let followed = options.scenario.as_deref().filter(|_| file.is_some());
-    let server = Server::new(move |request| {
-        let answer =
-            refusal(request, address, lang).unwrap_or_else(|| answer(request, &page, file.as_deref()));
-        // The server would send the body whatever the method.
-        if request.method() == Method::HEAD { answer.map(|_| Body::empty()) } else { answer }
-    });
-    let server = server.bind(address).spawn().map_err(taken)?;
+    let server = thread::Builder::new().spawn(move || {
+        connection::accept(&listener, &|request| match request {
+            Ok(request) => {
+                refusal(&request, address, lang).unwrap_or_else(|| answer(&request, &page, file.as_deref()))
+            }
+            Err(status) => unreadable(status, address, lang),
+        });
+    })?;
     let query = if lang == Lang::En { String::new() } else { format!("?lang={}", lang.code()) };
     let link = format!("http://{address}/{query}{fragment}");
     writeln!(
@@ -89,12 +89,35 @@ pub(super) fn serve(
     if options.open && open::that_detached(&link).is_err() {
         complain(&said!(lang, "warning: could not open a browser."));
     }
-    Ok(server.join()?)
+    server.join().map_err(|panic| std::panic::resume_unwind(panic))
+}
+
+/// The response to a request that could not be parsed.
+fn unreadable(status: StatusCode, address: SocketAddr, lang: Lang) -> Response<Vec<u8>> {
+    let why = if status == StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE {
+        said!(
+            lang,
+            "The request's headers exceed {most} MB. Delete your browser's cookies for this address.",
+            most = HEADERS_MAX >> 20
+        )
+    } else {
+        said!(lang, "This is not a valid HTTP request. Open http://{address}/ in a browser.", address)
+    };
+    explained(status, &why)
+}
+
+fn explained(status: StatusCode, why: &str) -> Response<Vec<u8>> {
+    let mut answer = contents("refusal.txt", format!("{why}\n").into_bytes());
+    *answer.status_mut() = status;
+    answer
 }
 
 /// The answer to a request with a foreign host name, or with a method that does not read.
-fn refusal(request: &Request<Body>, address: SocketAddr, lang: Lang) -> Option<Response<Body>> {
-    let host = request.uri().host().unwrap_or_default();
+fn refusal(request: &Request<()>, address: SocketAddr, lang: Lang) -> Option<Response<Vec<u8>>> {
+    let header = request.headers().get(HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
+    let Some(host) = request.uri().authority().or(header.as_ref()).map(Authority::host) else {
+        return Some(unreadable(StatusCode::BAD_REQUEST, address, lang));
+    };
     // Any other name may be that of a foreign site, which has pointed it at this machine to read the file.
     if !matches!(host, "127.0.0.1" | "localhost") {
         let why = said!(
@@ -105,9 +128,7 @@ fn refusal(request: &Request<Body>, address: SocketAddr, lang: Lang) -> Option<R
             host,
             address
         );
-        let mut answer = contents("refusal.txt", format!("{why}\n").into_bytes());
-        *answer.status_mut() = StatusCode::FORBIDDEN;
-        return Some(answer);
+        return Some(explained(StatusCode::FORBIDDEN, &why));
     }
     (![Method::GET, Method::HEAD].contains(request.method())).then(|| {
         let mut answer = empty(StatusCode::METHOD_NOT_ALLOWED);
@@ -116,7 +137,7 @@ fn refusal(request: &Request<Body>, address: SocketAddr, lang: Lang) -> Option<R
     })
 }
 
-fn answer(request: &Request<Body>, page: &Page, file: Option<&Path>) -> Response<Body> {
+fn answer(request: &Request<()>, page: &Page, file: Option<&Path>) -> Response<Vec<u8>> {
     let name =
         Some(request.uri().path().trim_start_matches('/')).filter(|name| !name.is_empty()).unwrap_or(INDEX);
     match (name, file, page.0.get(name)) {
@@ -145,7 +166,7 @@ fn linked(file: &Path) -> Option<Value> {
 }
 
 /// The file, unless the browser has this version.
-fn changed(file: &Path, request: &Request<Body>) -> Option<Response<Body>> {
+fn changed(file: &Path, request: &Request<()>) -> Option<Response<Vec<u8>>> {
     let known = fs::metadata(file).ok()?;
     let at = known.modified().ok()?.duration_since(UNIX_EPOCH).unwrap_or_default();
     let version = format!("\"{}-{}\"", at.as_nanos(), known.len());
@@ -158,7 +179,7 @@ fn changed(file: &Path, request: &Request<Body>) -> Option<Response<Body>> {
     Some(answer)
 }
 
-fn contents(name: &str, bytes: Vec<u8>) -> Response<Body> {
+fn contents(name: &str, bytes: Vec<u8>) -> Response<Vec<u8>> {
     let kind = match name.rsplit('.').next().unwrap_or_default() {
         "css" => "text/css",
         "html" => "text/html; charset=utf-8",
@@ -169,12 +190,12 @@ fn contents(name: &str, bytes: Vec<u8>) -> Response<Body> {
         _ => "text/plain; charset=utf-8",
     };
     let answer = Response::builder().header(CONTENT_TYPE, kind).header(X_CONTENT_TYPE_OPTIONS, "nosniff");
-    let answer = answer.header(CACHE_CONTROL, "no-store").body(bytes.into());
+    let answer = answer.header(CACHE_CONTROL, "no-store").body(bytes);
     answer.unwrap_or_else(|_| empty(StatusCode::INTERNAL_SERVER_ERROR))
 }
 
-fn empty(status: StatusCode) -> Response<Body> {
-    let mut answer = Response::new(Body::empty());
+fn empty(status: StatusCode) -> Response<Vec<u8>> {
+    let mut answer = Response::new(Vec::new());
     *answer.status_mut() = status;
     answer
 }

@@ -1,7 +1,7 @@
 //! `quorate site`: writes the page as plain files.
 
-use super::Failure;
 use super::page::{self, INDEX, Page};
+use super::{Failure, output};
 use crate::model::{Lang, said};
 use std::fs;
 use std::io::Write;
@@ -24,14 +24,17 @@ pub(super) fn write(
             inner = inner.display()
         )));
     }
+    output::create_folder(folder)?;
+    let source = std::env::var_os(page::VARIABLE).filter(|source| !source.is_empty());
+    let source = source.map(|source| Path::new(&source).join(INDEX));
+    output::check(source.as_slice(), &[("`site`", Some(&folder.join(INDEX)))], lang)?;
     let mut files = page()?.0;
     // The index comes last, so that it never names a file that is not there yet.
     let index = files.remove_entry(INDEX);
     for (name, bytes) in files.into_iter().chain(index) {
         let file = folder.join(name);
-        let written =
-            fs::create_dir_all(file.parent().unwrap_or(folder)).and_then(|()| fs::write(&file, bytes));
-        written.map_err(|error| Failure::Input(format!("{}: {error}.", file.display())))?;
+        output::create_folder(file.parent().unwrap_or(folder))?;
+        output::write(&file, bytes)?;
     }
     writeln!(
         out,

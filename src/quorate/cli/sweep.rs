@@ -116,7 +116,7 @@ pub(crate) struct Arguments {
     /// Print one JSON object for each range of values whose runs have the same kind of outcome.
     #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "csv", "merge"])]
     stretches: bool,
-    /// Merge the --lines output of one or more shards and print the table.
+    /// Merge the --lines output of one or more shards and print the table. Each file can have up to 512 MB.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines"])]
     merge: Vec<PathBuf>,
 }
@@ -329,7 +329,7 @@ impl Estimate {
 /// Reads the lines of a shard. Returns the number of runs in all shards together.
 fn read(file: &Path, lang: Lang, lines: &mut Vec<Line>) -> Result<u64, Failure> {
     let (name, mut all) = (input::name(file), 0);
-    for (number, line) in input::lines(&input::whole(file, lang)?) {
+    for (number, line) in input::lines(&input::whole(file, input::SWEEP_MAX_MB, lang)?) {
         let line: Line = serde_json::from_str(line).map_err(|_| {
             Failure::Input(said!(
                 lang,

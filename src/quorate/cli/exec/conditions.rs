@@ -20,6 +20,26 @@ const RETRY_USUAL: Span = Span::ms(1_000);
 /// The requests a second that `--rate` may ask for.
 const RATES: RangeInclusive<f64> = 0.01..=100_000.0;
 
+/// The value of `--concurrency`.
+#[derive(Clone, Copy)]
+pub(super) struct Concurrency {
+    count: usize,
+    is_per_node: bool,
+}
+
+impl Concurrency {
+    pub fn parse(text: &str) -> Result<Self, &'static str> {
+        let count = text.strip_suffix('n').unwrap_or(text).parse().ok().filter(|count| *count > 0);
+        let count = count
+            .ok_or("expected a positive number of clients such as 10, or a number per node such as 2n")?;
+        Ok(Self { count, is_per_node: text.ends_with('n') })
+    }
+
+    fn clients(self, nodes: usize) -> usize {
+        if self.is_per_node { self.count.saturating_mul(nodes) } else { self.count }
+    }
+}
+
 pub(super) struct Conditions {
     pub roster: Roster,
     /// The mean time between two requests under `--rate`; otherwise 0.
@@ -63,8 +83,23 @@ impl Conditions {
             }
         });
         let (nodes, mut plan) = (scenario.weights.len(), scenario.plan());
+        let asked = options.concurrency.map(|concurrency| concurrency.clients(nodes));
         if plan.clients.is_empty() || plan.clients == [ClientPlan::default()] {
-            plan.clients = usual_clients(nodes);
+            if let Some(count) = asked.filter(|count| *count > CLIENTS_MAX) {
+                complain(&said!(
+                    lang,
+                    "warning: --concurrency asks for {count} clients, but the run is limited to {CLIENTS_MAX}.",
+                    count,
+                    CLIENTS_MAX
+                ));
+            }
+            plan.clients = usual_clients(nodes, asked);
+        } else if asked.is_some_and(|count| count != plan.clients.len()) {
+            return Err(Failure::Input(said!(
+                lang,
+                "--concurrency must be {count} to match the scenario's `clients`. Omit one of the two.",
+                count = plan.clients.len()
+            )));
         } else if plan.clients.iter().all(|client| (client.reads, client.cas, client.limit) == (0, 0, None)) {
             // Writes alone are always linearizable.
             plan.clients.iter_mut().for_each(|client| client.reads = 50);
@@ -161,16 +196,19 @@ fn scenario(options: &Options, lang: Lang) -> Result<Scenario, Failure> {
 }
 
 /// Clients on all nodes, which share keys.
-fn usual_clients(nodes: usize) -> Vec<ClientPlan> {
+fn usual_clients(nodes: usize, asked: Option<usize>) -> Vec<ClientPlan> {
+    let count = asked.unwrap_or(nodes.max(6)).min(CLIENTS_MAX);
+    // The check is inconclusive if too many operations on one key overlap.
+    let keys = if asked.is_some() { (count as u8 / 2).max(3) } else { 3 };
     let client = |index| ClientPlan {
         pace: Pace::Closed { window: 1, think: SpanRange { least: Span::ms(10), most: Span::ms(90) } },
-        target: (nodes <= CLIENTS_MAX).then(|| NodeId::at(index % nodes)),
+        target: (nodes <= count).then(|| NodeId::at(index % nodes)),
         reads: 50,
         cas: 20,
-        keys: 3,
+        keys,
         ..ClientPlan::default()
     };
-    (0..nodes.clamp(6, CLIENTS_MAX)).map(client).collect()
+    (0..count).map(client).collect()
 }
 
 fn unapplied_fault(kind: &FaultKind) -> Option<&'static str> {

@@ -1,7 +1,7 @@
 //! A folder for each node, which survives its crashes and is removed after the run.
 
-use super::output::unwritable;
 use crate::cli::Failure;
+use crate::cli::output::unwritable;
 use std::hash::{BuildHasher, RandomState};
 use std::path::PathBuf;
 use std::{env, fs, process};

@@ -18,15 +18,16 @@ mod recorder;
 mod report;
 mod router;
 mod services;
+mod traceback;
 mod wire;
 mod workload;
 
 use super::interrupt::Interrupt;
 use super::readable::Output;
-use super::{Failure, complain};
+use super::{BAD_OUTPUT, Failure, complain};
 use crate::model::{Lang, NODES_MAX, said};
 use clap::{Args, ValueEnum, value_parser};
-use conditions::Conditions;
+use conditions::{Concurrency, Conditions};
 use process::Launcher;
 use router::Router;
 use std::ffi::OsString;
@@ -79,6 +80,10 @@ pub(super) struct Options {
     /// Accepted for compatibility with Maelstrom command lines. Only lin-kv is supported.
     #[arg(short, long, hide = true, default_value = "lin-kv")]
     workload: String,
+    /// The number of clients, such as 10, or a multiple of the number of nodes, such as 2n. At most 32 clients
+    /// run. If a scenario defines clients, it must have the same number.
+    #[arg(long, value_name = "N", value_parser = Concurrency::parse, allow_negative_numbers = true)]
+    concurrency: Option<Concurrency>,
     /// The target number of requests per second across all clients. The actual rate is lower if replies are
     /// slow.
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
@@ -119,7 +124,7 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
         return Err(Failure::Input(why));
     }
     let conditions = Conditions::read(options, lang)?;
-    output::check(&options.out, lang)?;
+    output::check(options, conditions.roster, lang)?;
     let interrupt = Interrupt::catch()?;
     let run = {
         let (launcher, lines) = Launcher::new(options, conditions.roster, lang)?;
@@ -135,15 +140,16 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
     };
     let interrupted = interrupt.exit_code();
     drop(interrupt);
-    if let Some(recording) = &run.recording {
-        output::write(&options.out, recording, lang)?;
-    }
+    let is_saved = run.recording.as_ref().is_none_or(|recording| output::save(&options.out, recording, lang));
     let code = if let Some(code) = interrupted {
         complain(&said!(lang, "interrupted. All nodes have been stopped."));
         code
     } else {
         report::print(&run, &conditions, options, lang, out)?
     };
+    if !is_saved {
+        return Ok(interrupted.unwrap_or(BAD_OUTPUT));
+    }
     if run.recording.is_some() && run.workload.mismatch(lang).is_none() {
         complain(&said!(lang, "to play the recording: quorate serve {file}", file = options.out.display()));
     }

@@ -40,7 +40,7 @@ pub(super) struct Node {
 impl Node {
     /// Sends `init`.
     pub fn new(process: Process, id: NodeId, roster: Roster) -> Self {
-        process.inbox.push(&wire::init(id, roster));
+        process.send(&wire::init(id, roster));
         Self {
             process,
             is_paused: false,
@@ -60,7 +60,7 @@ impl Node {
 
     pub fn on_init_ok(&mut self) {
         self.silent_since = None;
-        self.held.take().unwrap_or_default().lines().for_each(|line| self.process.inbox.push(line));
+        self.held.take().unwrap_or_default().lines().for_each(|line| self.process.send(line));
     }
 
     pub fn on_line(&mut self, line: &Line) -> Result<(), Defect> {
@@ -86,7 +86,7 @@ impl Node {
         let has_room = self.process.inbox.backlog() <= if self.is_paused { HELD_MAX } else { BACKLOG_MAX };
         if has_room {
             self.allowance.add(self.fan_out);
-            self.process.inbox.push(line);
+            self.process.send(line);
         }
         has_room
     }

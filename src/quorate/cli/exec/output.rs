@@ -1,40 +1,54 @@
-//! The file of the recording.
+//! The files that a run writes: the recording and the logs.
 
+use super::Options;
 use super::recorder::TITLE;
-use crate::cli::Failure;
+use super::wire::Roster;
+use crate::cli::{Failure, complain, output};
 use crate::model::{Lang, said};
 use serde_json::Value;
 use std::fs::{self, File};
-use std::io::{self, BufRead, BufReader, Read};
-use std::path::Path;
+use std::io::{BufRead, BufReader, Read};
+use std::path::{Path, PathBuf};
 
 /// More bytes than the first line of a recording of ours has.
 const HEAD_MAX: u64 = 4_096;
 
-/// Refuses a file that cannot be written, or that holds something else.
-pub(super) fn check(path: &Path, lang: Lang) -> Result<(), Failure> {
-    let tried = match fs::metadata(path) {
-        Err(_) => File::create_new(path).map(drop).and_then(|()| fs::remove_file(path)),
-        Ok(known) if known.len() == 0 || is_ours(path) => File::options().append(true).open(path).map(drop),
-        Ok(_) => {
-            return Err(Failure::Input(said!(
-                lang,
-                "{file} already exists and is not a `quorate exec` recording. Choose another file with \
-                 --out.",
-                file = path.display()
-            )));
-        }
-    };
-    tried.map_err(|error| unwritable(path, &error))
+/// Checks all outputs before the run. Any argument of the program may name a file that it reads.
+pub(super) fn check(options: &Options, roster: Roster, lang: Lang) -> Result<(), Failure> {
+    let values = options.program.iter().filter_map(|word| Some(word.to_str()?.split_once('=')?.1));
+    let mut inputs = Vec::from_iter(options.program.iter().map(Path::new));
+    inputs.extend(values.chain(options.scenario.as_deref()).map(Path::new));
+    let mut logs = Vec::new();
+    if let Some(folder) = &options.logs {
+        output::create_folder(folder)?;
+        logs.extend(roster.ids().map(|id| log_path(folder, &roster.name(id))));
+    }
+    let mut outputs = vec![("--out", Some(options.out.as_path()))];
+    outputs.extend(logs.iter().map(|log| ("--logs", Some(log.as_path()))));
+    output::check(&inputs, &outputs, lang)?;
+    refuse_foreign(&options.out, lang)
 }
 
-pub(super) fn write(path: &Path, recording: &str, lang: Lang) -> Result<(), Failure> {
-    check(path, lang)?;
-    fs::write(path, recording).map_err(|error| unwritable(path, &error))
+pub(super) fn log_path(folder: &Path, node: &str) -> PathBuf {
+    folder.join(node).with_extension("log")
 }
 
-pub(super) fn unwritable(path: &Path, error: &io::Error) -> Failure {
-    Failure::Output(io::Error::other(format!("{}: {error}", path.display())))
+/// Writes the recording. On failure, reports the error and returns false.
+pub(super) fn save(path: &Path, recording: &str, lang: Lang) -> bool {
+    let written = refuse_foreign(path, lang).and_then(|()| output::write(path, recording));
+    written.inspect_err(|failure| complain(failure)).is_ok()
+}
+
+/// Refuses a file that contains anything but an earlier recording.
+fn refuse_foreign(path: &Path, lang: Lang) -> Result<(), Failure> {
+    if !output::replaces(path) || fs::metadata(path).is_ok_and(|known| known.len() == 0) || is_ours(path) {
+        return Ok(());
+    }
+    Err(Failure::Input(said!(
+        lang,
+        "{file} already exists and is not a `quorate exec` recording. Choose another file with --out.",
+        file = path.display()
+    )))
 }
 
 fn is_ours(path: &Path) -> bool {

@@ -1,27 +1,35 @@
 //! The work on the three pipes of a process, in bounded memory.
 
-use super::defect::{Defect, LINE_MAX, TokenBucket, clipped};
+use super::defect::{Defect, LINE_MAX, TokenBucket};
+use super::traceback::excerpt;
+use crate::cli::complain;
+use crate::cli::output::unwritable;
+use std::collections::VecDeque;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read, Write};
+use std::path::PathBuf;
 use std::process::ChildStdin;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 
-const TAIL_BYTES: usize = 16 << 10;
-
 /// The end of an output.
-#[derive(Clone, Default)]
-pub(super) struct Tail(Arc<Mutex<Vec<u8>>>);
+#[derive(Clone)]
+pub(super) struct Tail {
+    bytes: Arc<Mutex<VecDeque<u8>>>,
+    capacity: usize,
+}
 
 impl Tail {
-    /// The last lines, of which the very last may be unfinished.
-    pub fn lines(&self, most: usize) -> Vec<String> {
-        let bytes = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let text = String::from_utf8_lossy(&bytes);
-        let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
-        lines[lines.len().saturating_sub(most)..].iter().map(|line| clipped(line)).collect()
+    pub fn new(capacity: usize) -> Self {
+        Self { bytes: Arc::default(), capacity }
+    }
+
+    /// The `last` lines, of which the very last may be unfinished, and any tracebacks before them.
+    pub fn lines(&self, last: usize) -> Vec<String> {
+        let mut bytes = self.bytes.lock().unwrap_or_else(PoisonError::into_inner);
+        excerpt(&String::from_utf8_lossy(bytes.make_contiguous()), last)
     }
 }
 
@@ -30,11 +38,11 @@ pub(super) struct Tee<R>(pub R, pub Tail);
 
 impl<R: Read> Read for Tee<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let Self(pipe, Tail(tail)) = self;
+        let Self(pipe, Tail { bytes, capacity }) = self;
         let count = pipe.read(buffer)?;
-        let mut tail = tail.lock().unwrap_or_else(PoisonError::into_inner);
-        tail.extend_from_slice(&buffer[..count]);
-        let excess = tail.len().saturating_sub(TAIL_BYTES);
+        let mut tail = bytes.lock().unwrap_or_else(PoisonError::into_inner);
+        tail.extend(&buffer[..count]);
+        let excess = tail.len().saturating_sub(*capacity);
         tail.drain(..excess);
         Ok(count)
     }
@@ -66,13 +74,18 @@ pub(super) fn read_lines(pipe: &mut impl Read, pass_on: impl Fn(Line) -> bool) -
 }
 
 /// Reads standard error until it ends.
-pub(super) fn read_log(pipe: &mut impl Read, mut copy: Option<File>) -> Result<(), Defect> {
+pub(super) fn read_log(pipe: &mut impl Read, mut copy: Option<(File, PathBuf)>) -> Result<(), Defect> {
     let (mut allowance, mut buffer) = (TokenBucket::of_log(), vec![0; 64 << 10]);
     while let Ok(count @ 1..) = pipe.read(&mut buffer) {
         if !allowance.take(count) {
             return Err(Defect::FloodsLog);
         }
-        copy.take_if(|file| file.write_all(&buffer[..count]).is_err());
+        if let Some((file, path)) = &mut copy
+            && let Err(error) = file.write_all(&buffer[..count])
+        {
+            complain(&unwritable(path, &error));
+            copy = None;
+        }
     }
     Ok(())
 }

@@ -4,15 +4,18 @@ use super::Options;
 use super::defect::Defect;
 use super::disks::Disks;
 use super::group::{Group, Reaper};
-use super::output::unwritable;
+use super::output::log_path;
 use super::pipes::{Inbox, Line, Tail, Tee, read_lines, read_log};
-use super::wire::Roster;
+use super::wire::{self, Roster};
 use crate::cli::Failure;
+use crate::cli::output::unwritable;
 use crate::model::{Lang, NodeId, said};
-use std::fs::{self, File};
+use std::cell::Cell;
+use std::fs::File;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::rc::Rc;
 use std::sync::mpsc::{Receiver, SyncSender, TryRecvError, channel, sync_channel};
 use std::thread;
 use std::time::Duration;
@@ -21,6 +24,11 @@ use std::time::Duration;
 pub(super) const LINES_WAITING_MAX: usize = 64;
 /// The longest wait for the rest of a killed process's log, which a daemon may keep open.
 const LOG_WAIT: Duration = Duration::from_secs(2);
+/// The time that a failing process gets to finish its traceback.
+const EXIT_WAIT: Duration = Duration::from_secs(1);
+/// The number of bytes that are kept of standard output and of standard error. A dump of all threads can be long.
+const STDOUT_KEPT: usize = 16 << 10;
+const STDERR_KEPT: usize = 1 << 20;
 
 /// A line on a node's standard output.
 pub(super) struct Printed {
@@ -35,6 +43,7 @@ pub(super) struct Launcher<'a> {
     roster: Roster,
     lang: Lang,
     lines: SyncSender<Printed>,
+    next_id: Rc<Cell<u64>>,
     /// Dropped before the disks, to which a daemon may write.
     _reaper: Reaper,
     pub disks: Disks,
@@ -48,7 +57,18 @@ impl<'a> Launcher<'a> {
         lang: Lang,
     ) -> Result<(Self, Receiver<Printed>), Failure> {
         let (lines, printed) = sync_channel(LINES_WAITING_MAX);
-        Ok((Self { options, roster, lang, lines, _reaper: Reaper::new(), disks: Disks::new()? }, printed))
+        Ok((
+            Self {
+                options,
+                roster,
+                lang,
+                lines,
+                next_id: Rc::default(),
+                _reaper: Reaper::new(),
+                disks: Disks::new()?,
+            },
+            printed,
+        ))
     }
 
     /// The command line without its folders.
@@ -62,7 +82,7 @@ impl<'a> Launcher<'a> {
         let mut command = Command::new(program);
         command.args(&self.options.program[1..]).env("QUORATE_DATA", self.disks.of(&name)?);
         let log = self.options.logs.as_deref().map(|folder| open_log(folder, &name)).transpose()?;
-        Process::spawn(&mut command, node, self.lines.clone(), log).map_err(|error| {
+        Process::spawn(&mut command, node, self.lines.clone(), log, Rc::clone(&self.next_id)).map_err(|error| {
             Failure::Input(said!(
                 self.lang,
                 "cannot start {program} ({error}). Specify a command such as `./node` or `python3 node.py` \
@@ -74,17 +94,18 @@ impl<'a> Launcher<'a> {
     }
 }
 
-fn open_log(folder: &Path, node: &str) -> Result<File, Failure> {
-    let path = folder.join(node).with_extension("log");
-    let opened =
-        fs::create_dir_all(folder).and_then(|()| File::options().create(true).append(true).open(&path));
-    opened.map_err(|error| unwritable(&path, &error))
+fn open_log(folder: &Path, node: &str) -> Result<(File, PathBuf), Failure> {
+    let path = log_path(folder, node);
+    let opened = File::options().create(true).append(true).open(&path);
+    Ok((opened.map_err(|error| unwritable(&path, &error))?, path))
 }
 
 /// Killed on drop.
 pub(super) struct Process {
     pub group: Group,
     pub inbox: Inbox,
+    /// The `id` of the next message, shared by all processes.
+    next_id: Rc<Cell<u64>>,
     stdout: Tail,
     stderr: Tail,
     /// Disconnects when standard error has been read.
@@ -96,12 +117,13 @@ impl Process {
         command: &mut Command,
         node: NodeId,
         lines: SyncSender<Printed>,
-        copy: Option<File>,
+        copy: Option<(File, PathBuf)>,
+        next_id: Rc<Cell<u64>>,
     ) -> io::Result<Self> {
         let mut group =
             Group::spawn(command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()))?;
         let (pid, child) = (group.leader.id(), &mut group.leader);
-        let (stdout, stderr) = (Tail::default(), Tail::default());
+        let (stdout, stderr) = (Tail::new(STDOUT_KEPT), Tail::new(STDERR_KEPT));
         let inbox = Inbox::new(child.stdin.take().expect("it is piped"))?;
         let mut output = Tee(child.stdout.take().expect("it is piped"), stdout.clone());
         let mut log = Tee(child.stderr.take().expect("it is piped"), stderr.clone());
@@ -121,7 +143,18 @@ impl Process {
                 let _ = io::copy(&mut log.0, &mut io::sink());
             }
         })?;
-        Ok(Self { group, inbox, stdout, stderr, log_end })
+        Ok(Self { group, inbox, next_id, stdout, stderr, log_end })
+    }
+
+    /// Queues a message for standard input, with a unique `id` as in Maelstrom.
+    pub fn send(&self, line: &str) {
+        let id = self.next_id.replace(self.next_id.get() + 1);
+        self.inbox.push(wire::with_id(line, id).as_deref().unwrap_or(line));
+    }
+
+    /// Waits briefly for the end of standard error, because a dying process may still be printing its traceback.
+    pub fn await_traceback(&self) {
+        let _ = self.log_end.recv_timeout(EXIT_WAIT);
     }
 
     /// Whether it has exited, and no child that shares its standard error is left.

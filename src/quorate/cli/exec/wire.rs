@@ -3,7 +3,9 @@
 use super::defect::clipped;
 use super::services;
 use crate::model::{NodeId, Text};
+use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 
 pub(super) const NOT_SUPPORTED: u64 = 10;
 pub(super) const UNAVAILABLE: u64 = 11;
@@ -36,6 +38,14 @@ pub(super) fn client_name(lane: usize) -> String {
 
 pub(super) fn line(src: &str, dest: &str, body: &Value) -> String {
     json!({ "src": src, "dest": dest, "body": body }).to_string()
+}
+
+/// Sets the `id` of a message. Other values are copied verbatim, so that large numbers keep their precision.
+pub(super) fn with_id(line: &str, id: u64) -> serde_json::Result<String> {
+    let id = to_raw_value(&id)?;
+    let mut fields: BTreeMap<String, &RawValue> = serde_json::from_str(line)?;
+    fields.insert("id".to_owned(), &id);
+    serde_json::to_string(&fields)
 }
 
 pub(super) fn init(node: NodeId, roster: Roster) -> String {

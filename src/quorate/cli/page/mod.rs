@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// Names a folder with a built page, which is used in place of any other.
-const VARIABLE: &str = "QUORATE_PAGE";
+pub(super) const VARIABLE: &str = "QUORATE_PAGE";
 /// The source from which this command was built. It may be gone, or on another machine.
 pub(super) const SOURCE: &str = env!("CARGO_MANIFEST_DIR");
 pub(super) const INDEX: &str = "index.html";

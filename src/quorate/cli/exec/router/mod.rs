@@ -112,6 +112,9 @@ impl<'a> Router<'a> {
         let defect = match self.route(lines, interrupt) {
             Ok(()) => None,
             Err(Abort::Node(id, defect)) => {
+                if let (Defect::Nonsense(..) | Defect::Died(_), Some(node)) = (&defect, self.nodes.get(&id)) {
+                    node.process.await_traceback();
+                }
                 let sentence = defect.sentence(&self.conditions.roster.name(id), self.lang);
                 Some((id, sentence, self.last_lines(id)))
             }

@@ -1,0 +1,202 @@
+//! Writes files. A subcommand calls [`check`] before it starts its work, and [`write()`] or [`save`] afterwards.
+
+use super::{Failure, complain, input};
+use crate::model::{Lang, said};
+use same_file::{Handle, is_same_file};
+use std::fs::{self, File, Metadata};
+use std::hash::{BuildHasher, RandomState};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf, is_separator};
+
+/// The longest chain of symbolic links that is followed, as on Linux.
+const LINKS_MAX: usize = 40;
+
+/// Refuses an output that is also an input, is named twice or cannot be written.
+///
+/// Each output is an option and its value, if it was given. The input `-` is standard input.
+pub(super) fn check(
+    inputs: &[impl AsRef<Path>],
+    outputs: &[(&str, Option<&Path>)],
+    lang: Lang,
+) -> Result<(), Failure> {
+    let outputs = Vec::from_iter(outputs.iter().filter_map(|(option, path)| Some((*option, (*path)?))));
+    for (index, &(option, path)) in outputs.iter().enumerate() {
+        if let Some(input) = inputs.iter().map(AsRef::as_ref).find(|input| overwrites(path, input)) {
+            let name = input::name(if input == Path::new("-") { path } else { input });
+            let why = said!(lang, "{name}: {option} would overwrite this file.", name, option);
+            return Err(Failure::Input(why));
+        }
+        if let Some(&(other, _)) = outputs[..index].iter().find(|(_, other)| collide(path, other)) {
+            let name = path.display();
+            let why =
+                said!(lang, "{name}: {other} and {option} would write the same file.", name, other, option);
+            return Err(Failure::Input(why));
+        }
+    }
+    outputs.iter().try_for_each(|(_, path)| probe(path).map_err(|error| unwritable(path, &error)))
+}
+
+/// Like [`write_file`], with an error that names the file.
+pub(super) fn write(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), Failure> {
+    write_file(path, bytes.as_ref()).map_err(|error| unwritable(path, &error))
+}
+
+/// Writes an optional output. On failure, reports the error and returns false, so that the caller can print its result.
+#[must_use]
+pub(super) fn save(path: Option<&Path>, text: impl FnOnce() -> String) -> bool {
+    path.is_none_or(|path| write(path, text()).inspect_err(|failure| complain(failure)).is_ok())
+}
+
+/// Whether writing to this path would replace an existing file.
+pub(super) fn replaces(path: &Path) -> bool {
+    matches!(Target::of(path), Ok(Target::Existing(_)))
+}
+
+/// Creates a folder and its parents.
+pub(super) fn create_folder(folder: &Path) -> Result<(), Failure> {
+    fs::create_dir_all(folder).map_err(|error| unwritable(folder, &error))
+}
+
+pub(super) fn unwritable(path: &Path, error: &io::Error) -> Failure {
+    Failure::Output(io::Error::other(format!("{}: {error}.", path.display())))
+}
+
+/// Replaces a regular file atomically, keeping its permissions and symbolic links. Devices and pipes are written directly.
+///
+/// # Errors
+///
+/// Fails if the file cannot be written.
+pub fn write_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    match Target::of(path)? {
+        Target::Stream => append(path, bytes),
+        Target::New(path) => replace(&path, None, bytes),
+        Target::Existing(path) => {
+            // A rename would ignore that the file is read-only.
+            let old = File::options().write(true).open(&path)?.metadata()?;
+            // A writable file cannot be replaced if its folder is read-only, or if it is mounted into a container.
+            let fixed = [ErrorKind::PermissionDenied, ErrorKind::ReadOnlyFilesystem, ErrorKind::ResourceBusy];
+            match replace(&path, Some(&old), bytes) {
+                Err(error) if fixed.contains(&error.kind()) => fs::write(path, bytes),
+                result => result,
+            }
+        }
+    }
+}
+
+/// What an output path refers to, after symbolic links are resolved.
+enum Target {
+    New(PathBuf),
+    /// A regular file.
+    Existing(PathBuf),
+    /// A device, a pipe or a file that the shell has opened for this process. It must never be replaced.
+    Stream,
+}
+
+impl Target {
+    fn of(path: &Path) -> io::Result<Self> {
+        let exists = match fs::metadata(path) {
+            Ok(known) if known.is_dir() => return Err(ErrorKind::IsADirectory.into()),
+            Ok(known) if !known.is_file() => return Ok(Self::Stream),
+            Ok(_) if is_open_as(path, Handle::stdout()) || is_open_as(path, Handle::stderr()) => {
+                return Ok(Self::Stream);
+            }
+            Ok(_) => true,
+            // Windows has no metadata for devices such as NUL.
+            Err(_) if std::path::absolute(path)?.to_string_lossy().starts_with(r"\\.\") => {
+                return Ok(Self::Stream);
+            }
+            Err(error)
+                if error.kind() != ErrorKind::NotFound || path.to_string_lossy().ends_with(is_separator) =>
+            {
+                return Err(error);
+            }
+            Err(_) => false,
+        };
+        // Unlike `canonicalize`, this also follows a link to a file that does not exist yet.
+        let mut path = std::path::absolute(path)?;
+        for _ in 0..=LINKS_MAX {
+            let (folder, name) = path.parent().zip(path.file_name()).ok_or(ErrorKind::NotFound)?;
+            let folder = folder.canonicalize()?;
+            if exists && (folder.starts_with("/proc") || folder.starts_with("/dev/fd")) {
+                return Ok(Self::Stream);
+            }
+            match fs::read_link(&path) {
+                Ok(next) => path = folder.join(next),
+                Err(_) if exists => return Ok(Self::Existing(folder.join(name))),
+                Err(_) => return Ok(Self::New(folder.join(name))),
+            }
+        }
+        Err(ErrorKind::InvalidInput.into())
+    }
+}
+
+fn is_open_as(file: &Path, stream: io::Result<Handle>) -> bool {
+    matches!((Handle::from_path(file), stream), (Ok(file), Ok(stream)) if file == stream)
+}
+
+/// Compares only regular files, because opening a named pipe would block.
+fn overwrites(output: &Path, input: &Path) -> bool {
+    if input == Path::new("-") {
+        return output.is_file() && is_open_as(output, Handle::stdin());
+    }
+    output.is_file() && input.is_file() && is_same_file(output, input).unwrap_or(false)
+}
+
+fn collide(one: &Path, other: &Path) -> bool {
+    match (Target::of(one), Target::of(other)) {
+        (Ok(Target::New(one)), Ok(Target::New(other))) => one == other,
+        (Ok(Target::Stream), Ok(Target::Stream)) => false,
+        _ => overwrites(one, other),
+    }
+}
+
+/// Tests whether a file can be written, without changing it.
+fn probe(path: &Path) -> io::Result<()> {
+    match Target::of(path)? {
+        // Closing a named pipe would end its reader.
+        Target::Stream => Ok(()),
+        Target::Existing(path) => File::options().append(true).open(path).map(drop),
+        Target::New(path) => {
+            let temporary = temporary(&path);
+            File::create_new(&temporary)?;
+            fs::remove_file(temporary)
+        }
+    }
+}
+
+fn append(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let mut file = File::options().append(true).open(path)?;
+    let handle = file.try_clone().and_then(Handle::from_file).ok();
+    // A second descriptor has its own offset, so later output would overwrite these bytes.
+    if handle.is_some() && handle == Handle::stdout().ok() {
+        let written = io::stdout().write_all(bytes).and_then(|()| io::stdout().flush());
+        written.or_else(|error| if error.kind() == ErrorKind::BrokenPipe { Ok(()) } else { Err(error) })
+    } else if handle.is_some() && handle == Handle::stderr().ok() {
+        io::stderr().write_all(bytes)
+    } else {
+        file.write_all(bytes)
+    }
+}
+
+/// A random name in the same folder, because a rename cannot cross file systems.
+fn temporary(path: &Path) -> PathBuf {
+    path.with_file_name(format!(".quorate-{:x}.tmp", RandomState::new().hash_one(0)))
+}
+
+fn replace(path: &Path, old: Option<&Metadata>, bytes: &[u8]) -> io::Result<()> {
+    let temporary = temporary(path);
+    let mut file = File::create_new(&temporary)?;
+    // Only root can change an owner, and some file systems have no permissions.
+    if let Some(old) = old {
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::{MetadataExt, fchown};
+            let _ = fchown(&file, None, Some(old.gid()));
+            let _ = fchown(&file, Some(old.uid()), None);
+        }
+        let _ = file.set_permissions(old.permissions());
+    }
+    let written = file.write_all(bytes).and_then(|()| file.sync_all());
+    drop(file);
+    written.and_then(|()| fs::rename(&temporary, path)).inspect_err(|_| _ = fs::remove_file(&temporary))
+}
