@@ -1,8 +1,9 @@
 import { expect, test } from "../../support/page.mjs";
-import { caption, inspector, leaders, open, stage } from "../../support/steps.mjs";
+import { caption, inspector, leaders, linkTo, open, stage } from "../../support/steps.mjs";
 
 test("one press on Play, and a leader is elected and the page says why", async ({ page }) => {
-  await open(page, "./#scenario=raft/first-election");
+  const text = "Five servers start as followers, with no leader.";
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", seed: 7, duration: 1500, text })}`);
   await expect(leaders(page)).toHaveCount(0);
   const hint = caption(page);
   await expect(hint).toContainText("start as followers, with no leader");

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { leaders, middleOf, node, open, press, seek, settled, stage } from "../../support/steps.mjs";
+import { leaders, linkTo, middleOf, node, open, press, seek, settled, stage } from "../../support/steps.mjs";
 
 /** Where the messages are painted on the stage: the middle of all that is there. */
 function painted(page) {
@@ -70,7 +70,7 @@ test("messages stand half-way from the first where less motion is wanted", { tag
 
 test("nothing moves by itself where less motion is wanted, and it plays all the same", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ reducedMotion: "reduce" });
-  await open(page, "./#scenario=raft/first-election");
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", seed: 7, duration: 1500 })}`);
   const moves = await page.evaluate(() => document.getAnimations().filter((one) => one.effect.getTiming().duration > 50).length);
   expect(moves).toBe(0);
   await stage(page).getByRole("button", { name: "Play" }).click();
