@@ -368,7 +368,7 @@ fn the_lecture_shows_every_term_and_vote_beside_the_logs() {
         let mut run = Run::of(&scenario).cluster;
         let tale = Tale::of(&scenario, &scenario.story, true, &*run);
         assert_eq!(tale.stops().len(), scenario.story.len(), "{}", scenario.id);
-        let screens = projectors.into_iter().chain([SCREENS[0], ((374.0, 400.0), 1.15)]);
+        let screens = projectors.into_iter().chain([SCREENS[0], ((374.0, 445.0), 1.15)]);
         for (screen, lang) in screens.flat_map(|screen| [(screen, Lang::En), (screen, Lang::Zh)]) {
             let [term_word, voted, no_vote] = if lang == Lang::En {
                 ["term", "vote:", "no vote"]

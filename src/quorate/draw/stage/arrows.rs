@@ -144,7 +144,7 @@ impl Arrows {
             {
                 let arrow =
                     message(record.peer, record.node, &fact, (frame.at, frame.at + Span(1)), Motion::Arrived);
-                let is_narrated = scene.has_voters && sight.shown.contains(record.node);
+                let is_narrated = (scene.has_voters || sight.is_blamed) && sight.shown.contains(record.node);
                 all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey || is_narrated));
             }
         }

@@ -134,9 +134,11 @@ impl Sheet<'_> {
     /// A dot for each vote on the edge of a node.
     fn pips(&self, actor: &Actor, own: &Rect, body: Body) -> impl Iterator<Item = Shape> {
         let (is_shown, scale) = (actor.has_pips && !self.places.is_plain, self.places.sizes.scale.max(0.75));
+        // They move up to stay clear of the epoch.
+        let turn = if self.scene.has_voters { 0.5 } else { 0.0 };
         (0..if is_shown { actor.weight } else { 0 }).map(move |pip| {
             let along = (f64::from(pip) - f64::from(actor.weight - 1) / 2.0) * 10.0 * scale;
-            let (sin, cos) = libm::sincos(along / (own.h / 2.0));
+            let (sin, cos) = libm::sincos(along / (own.h / 2.0) - turn);
             let at = match body == Body::Server {
                 true => (own.right() - own.h / 2.0 * (1.0 - cos), own.h / 2.0 * sin),
                 false => (along, own.top()),

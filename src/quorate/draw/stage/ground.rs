@@ -286,6 +286,11 @@ impl Sheet<'_> {
         (Shape::group("sc-sides", shapes), Shape::group("sc-verdicts", words))
     }
 
+    /// Whether a mark on a link would cover a label. Votes stay below their servers, so the mark has to give way.
+    fn is_at_vote(&self, spot: Point) -> bool {
+        self.scene.has_voters && self.room.has_label(&Rect::at(spot, (16.0, 16.0)))
+    }
+
     pub(super) fn links(&mut self) -> (Shape, Shape) {
         let (mut shapes, mut words, lang) = (Vec::new(), Vec::new(), self.words.lang);
         for link in &self.scene.links {
@@ -302,7 +307,9 @@ impl Sheet<'_> {
                     continue;
                 }
                 LinkState::Cut => {
-                    shapes.push(Shape::path("sc-cross", cross(along(from, to, 0.5), 6.0)));
+                    let spots = [0.5, 0.65, 0.35, 0.8, 0.2].map(|share| along(from, to, share));
+                    let spot = spots.into_iter().find(|spot| !self.is_at_vote(*spot));
+                    shapes.extend(spot.map(|spot| Shape::path("sc-cross", cross(spot, 6.0))));
                     ("cut", said!(lang, "Link {ends}, cut", ends))
                 }
                 LinkState::Slow(extra) => {

@@ -99,6 +99,9 @@ pub struct Sight<'a> {
     pub is_told: bool,
     /// The nodes that a sentence is about.
     pub shown: NodeSet,
+    /// Whether the sentence is about a wrong step of these nodes, which are then marked like those of a violation.
+    #[doc(hidden)]
+    pub is_blamed: bool,
     /// The index of a violation whose nodes and quorums are pointed out.
     pub violation: Option<usize>,
     /// The selected message.
@@ -164,6 +167,7 @@ impl<'a> Sight<'a> {
             view,
             is_told,
             shown,
+            is_blamed: false,
             violation,
             message,
             down,
@@ -282,7 +286,8 @@ impl Stage {
         let has_steppers = is_trial && sight.has_steppers;
         let needs = Needs::of(&scene, sight.size, sight.zoom, has_steppers);
         let accused = sight.violation.and_then(|place| sight.run.violations().get(place));
-        let marks = (sight.shown, accused.map(|broken| broken.witness.nodes).unwrap_or_default(), sight.lang);
+        let accused = accused.map(|broken| broken.witness.nodes).or(sight.is_blamed.then_some(sight.shown));
+        let marks = (sight.shown, accused.unwrap_or_default(), sight.lang);
         let is_new = (&needs, &scene, marks) != (&self.needs, &self.scene, self.marks);
         if needs != self.needs {
             (self.places, self.arrows) = (needs.places(), Arrows::default());

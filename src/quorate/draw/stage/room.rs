@@ -118,6 +118,10 @@ impl Room {
         !self.taken.iter().any(|taken| taken.meets(area))
     }
 
+    pub(super) fn has_label(&self, area: &Rect) -> bool {
+        self.labels.iter().any(|label| label.meets(area))
+    }
+
     /// Whether a point is in the picture, and nothing hides it.
     pub(super) fn shows(&self, point: Point) -> bool {
         self.whole.contains(point) && self.is_free(&Rect::at(point, (0.0, 0.0)))
