@@ -70,7 +70,8 @@ pub fn search(query: &str, lang: Lang) -> Vec<Item> {
     let mut found = Vec::new();
     for (item, score) in items.into_iter().zip(scores) {
         let title = item.title.to_lowercase();
-        if item.name == query || title == query {
+        // Exercises have general titles, which a story explains better.
+        if item.name == query || title == query && !matches!(item.kind, Kind::Exercise) {
             found.push((f64::INFINITY, item));
         } else if score > 0.0 || item.name.contains(&query) || title.contains(&query) {
             found.push((score, item));
