@@ -73,7 +73,8 @@ fn the_removal_of_a_committed_entry_is_narrated_with_any_message_names() {
         );
         assert!(narration(&scenario, Lang::Zh).contains("S2 从日志中删除了条目 3"));
         assert!(
-            code(&source, wrong_line(&scenario, &*finished(&scenario))).contains("log.length = body.prev")
+            code(&source, wrong_line(&scenario, &*finished(&scenario)).map(|(_, line)| line))
+                .contains("log.length = body.prev")
         );
     }
 }

@@ -6,10 +6,14 @@ use quorate::session::{Selection, Session};
 use quorate::sim::Kind;
 use quorate::tell::wrong_line;
 
+/// The event and the line of the step that went wrong.
+fn wrong_step(session: &Session) -> Option<(u32, u32)> {
+    session.computing().is_none().then(|| wrong_line(session.focused().scenario(), session.run()))?
+}
+
 /// The line that stopped a node, or else the line of the step that went wrong.
 pub(super) fn wrong(session: &Session) -> Option<u32> {
-    let run = session.run();
-    defect(run).map(|(line, _)| line).or_else(|| wrong_line(session.focused().scenario(), run))
+    defect(session.run()).map(|(line, _)| line).or_else(|| Some(wrong_step(session)?.1))
 }
 
 /// The line that sent the selected message.
@@ -20,7 +24,7 @@ pub(super) fn of_selection(session: &Session) -> Option<u32> {
 }
 
 /// The line of the record that was `sought`, while its step is on show; or else that of the selected message; or else the
-/// last one that sent a message in the step, or did anything.
+/// wrong line of the step, or the last one that sent a message in the step, or did anything.
 pub(super) fn cause(session: &Session, sought: Option<usize>) -> Option<u32> {
     let (run, event) = (session.run(), session.frame().event);
     let records = run.trace().records_until(event.checked_sub(1)?)..run.trace().records_until(event);
@@ -29,5 +33,6 @@ pub(super) fn cause(session: &Session, sought: Option<usize>) -> Option<u32> {
     // No step is marked before the run has begun, so that code opens at its top.
     let step = records.rev().filter(|_| session.frame().at > Time(0));
     let sends = step.clone().filter(|record| run.trace().records()[*record].kind == Kind::Send);
-    chosen.or_else(|| of_selection(session)).or_else(|| sends.chain(step).find_map(line))
+    let wrong = || wrong_step(session).filter(|(wrong, _)| *wrong == event).map(|(_, line)| line);
+    chosen.or_else(|| of_selection(session)).or_else(wrong).or_else(|| sends.chain(step).find_map(line))
 }

@@ -23,6 +23,8 @@ struct Told {
     /// The event at which the nodes are pointed out.
     event: u32,
     shown: NodeSet,
+    /// Outside a story, the narrator points out a node only for its wrong step.
+    is_blamed: bool,
     message: Option<quorate::sim::MessageName>,
     violation: Option<usize>,
     view: View,
@@ -124,6 +126,7 @@ impl Live {
                 Told {
                     event: telling.stop.event,
                     shown: telling.show,
+                    is_blamed: telling.stop.said.beat().is_none() && !telling.show.is_empty(),
                     message: telling.stop.message(session.focused().scenario(), session.frame()),
                     violation: if let Said::Broken(place) = telling.stop.said { Some(place) } else { None },
                     view: staging.map(|staging| staging.view).unwrap_or_default(),
@@ -162,7 +165,7 @@ impl Live {
         (sight.has_votes_beside, sight.has_logs_beside) = (self.has_votes, self.has_logs_beside);
         if self.story.event == lab.frame().event {
             (sight.shown, sight.violation) = (self.story.shown, self.story.violation);
-            sight.message = self.story.message;
+            (sight.message, sight.is_blamed) = (self.story.message, self.story.is_blamed);
         }
         match self.selection(session) {
             Selection::Message(message) => sight.message = Some(message),

@@ -14,7 +14,7 @@ mod logs;
 mod proposals;
 mod stalls;
 
-use crate::model::{Lang, NodeSet, Outcome, Text, Time, said};
+use crate::model::{Lang, NodeId, Outcome, Text, Time, said};
 use crate::scenario::exercises::exercise_of;
 use crate::scenario::{Scenario, Words};
 use crate::script::replay::{EVENTS_MAX, Replay, Step};
@@ -67,8 +67,8 @@ const PROGRESS: &[Check] = &[
 pub(crate) struct Diagnosis {
     pub event: u32,
     pub at: Time,
-    /// The node that took the step, and the sender of its message.
-    pub nodes: NodeSet,
+    /// The node that took the step.
+    pub node: NodeId,
     /// What the node does, in one sentence.
     pub fact: Words,
     details: Vec<Words>,
@@ -98,7 +98,7 @@ impl Diagnosis {
         Some(Self {
             event: step.event,
             at: step.at,
-            nodes: history.sender(step).into_iter().chain([step]).map(|step| step.node).collect(),
+            node: step.node,
             fact,
             details,
             rule: exercise.map(|_| rule),

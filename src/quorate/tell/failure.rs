@@ -19,7 +19,7 @@ impl Functions for Failures {
     const TABLE: &'static Self = &Self {
         add_stops,
         caption,
-        nodes: |stop, scenario, run| Some(diagnosis_at(stop, scenario, run)?.nodes),
+        nodes: |stop, scenario, run| Some(NodeSet::only(diagnosis_at(stop, scenario, run)?.node)),
     };
 }
 
@@ -31,11 +31,11 @@ pub fn fill_failures() {
     FAILURES.fill();
 }
 
-/// The line of the step that went wrong in a finished run of a script.
+/// The event and the line of the step that went wrong in a finished run of a script.
 #[doc(hidden)]
 #[must_use]
-pub fn wrong_line(scenario: &Scenario, run: &dyn Cluster) -> Option<u32> {
-    diagnosis(scenario, run)?.line
+pub fn wrong_line(scenario: &Scenario, run: &dyn Cluster) -> Option<(u32, u32)> {
+    diagnosis(scenario, run).and_then(|found| Some((found.event, found.line?)))
 }
 
 /// Whether this is a finished run of a script. A story is left to its author, who may want the reader to find the bug.

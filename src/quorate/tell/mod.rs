@@ -275,7 +275,7 @@ impl Stop {
         beat.map(|beat| beat.show).unwrap_or_default()
     }
 
-    /// Like [`Self::show`], but also the nodes of the step that went wrong in a script.
+    /// Like [`Self::show`], but also the node of the step that went wrong in a script.
     pub(crate) fn highlighted(&self, scenario: &Scenario, run: &dyn Cluster) -> NodeSet {
         FAILURES.get().and_then(|late| (late.nodes)(self, scenario, run)).unwrap_or(self.show(scenario))
     }
