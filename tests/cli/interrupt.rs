@@ -94,7 +94,7 @@ fn grade_prints_the_students_graded_so_far_and_marks_the_others() {
         format!("Student {n},{}\n", quorate::scenario::to_link(&own.expect("a scenario"), None))
     };
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("interrupted-class.csv");
-    fs::write(&file, (1..=200).map(row).collect::<String>()).expect("a file");
+    fs::write(&file, (1..=40).map(row).collect::<String>()).expect("a file");
     // Waits longer each time, until the first student has been graded.
     let mut outputs = (0..14).map(|round| {
         let child = started(&format!("grade script/register {}", file.display()), Stdio::piped());
@@ -102,7 +102,7 @@ fn grade_prints_the_students_graded_so_far_and_marks_the_others() {
         interrupted(child)
     });
     let marks = outputs.find(|marks| marks.starts_with("✓ Student 1\n")).expect("a grade");
-    assert!(marks.ends_with("? Student 200: not graded (interrupted)\n"), "{marks}");
+    assert!(marks.ends_with("? Student 40: not graded (interrupted)\n"), "{marks}");
 }
 
 /// An output that takes nothing more, and its reader.
