@@ -27,9 +27,9 @@ function filesOf(dist) {
   return names.filter((name) => extname(name) && !BESIDE.includes(name.split("/")[0])).sort();
 }
 
-/** Shortens the style sheets, wasm-bindgen's scripts and embed.js, most of which come before the first picture. */
+/** Minifies the style sheets, embed.js and the scripts that load before the first picture. */
 function minify(dist) {
-  for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" }).filter((name) => /^(quorate-page-.*|embed|snippets.*load)\.js$|^[\w-]+\.css$/.test(name))) {
+  for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" }).filter((name) => /^(quorate-page-.*|embed|first|start|snippets.*load)\.js$|^[\w-]+\.css$/.test(name))) {
     const how = name.endsWith(".css") ? { loader: "css", minifyWhitespace: true } : { minify: true };
     // embed.js is read in the encoding of its host page.
     const charset = name === "embed.js" ? "ascii" : "utf8";

@@ -37,7 +37,7 @@ export function first() {
     if (files.has(file)) return;
     const bytes = readFileSync(join(DIST, file));
     files.set(file, gzip(bytes).length / 1e3);
-    const names = file.endsWith(".html") ? /"\.\/([^"]+)"/g : file.endsWith(".js") ? /^import .* from "(\..*)";$/gm : null;
+    const names = file.endsWith(".html") ? /"\.\/([^"]+)"/g : file.endsWith(".js") ? /\bfrom ?"(\.[^"]*)"/g : null;
     // A style sheet that is disabled comes later, as do the manifest, the licences and the worker.
     const text = bytes.toString().replace(/<link[^>]*( disabled|"manifest"|"license")[^>]*>| data-worker="[^"]*"/g, "");
     if (names) for (const [, name] of text.matchAll(names)) take(posix.join(posix.dirname(file), name));
