@@ -146,8 +146,9 @@ fn go_on(host: &Host) -> Asked {
         None => {
             let next = host.read(|session| {
                 let stops = session.telling(host.lang())?.stops;
-                let is_over = goal.is_none() && session.stop() + 1 >= stops && !session.is_asked();
-                (is_over && session.computing().is_none()).then(|| session.scenario().leads_to())?
+                let is_over = waits && session.stop() + 1 >= stops && !session.is_asked();
+                (is_over && !session.is_edited() && session.computing().is_none())
+                    .then(|| session.scenario().leads_to())?
             });
             host.act(next.map_or(Action::Tell(1), |next| Action::Open(Box::new(next), None)));
         }
