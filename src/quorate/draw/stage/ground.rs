@@ -327,7 +327,7 @@ impl Sheet<'_> {
             };
             shapes.push(Shape::path(format!("link {class}"), line));
             shapes.extend(
-                (!link.is_mutual)
+                (!link.is_mutual && !self.is_at_vote((to.0 - 5.0 * x, to.1 - 5.0 * y)))
                     .then(|| Shape::path(format!("link-head {class}"), way(head(from, to)) + "z")),
             );
             let shape = Shape::group("", vec![Shape::path("sc-reach", way([from, to]))]);
