@@ -404,3 +404,13 @@ fn code_whose_test_does_not_finish_gets_no_mark_and_the_others_do() {
     assert_eq!(reached(&grades), [None, Some(0)]);
     assert_eq!(grades.problems[0].why.en, "the tests for this code did not finish.");
 }
+
+#[test]
+fn graded_code_keeps_the_name_of_its_author() {
+    let skeleton = EXERCISES[0].skeleton(Lang::En);
+    let list = format!("Bob,{}", code_link("Ann", skeleton.script().expect("code")));
+    let grades = Grading::new(skeleton, "list", &list).expect("a list").finish();
+    let link = &grades.people[0].attempts[0].as_ref().expect("an attempt").link;
+    let (run, _) = from_link(link).expect("a link").expect("a scenario");
+    assert_eq!(run.handout.expect("a handout").student, "Ann");
+}

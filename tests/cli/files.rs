@@ -135,6 +135,8 @@ fn quorum_reads_indented_objects_and_names_unknown_fields() {
 fn a_class_list_is_read_as_it_is_exported() {
     for list in [
         "Ann,<1>,<2>\nBo,<1>\n",
+        "Name,Goal 1,Comment,Goal 2\nAnn,<1>,was hard,<2>\nBo,<1>,gave up,\n",
+        "Name,Link\nAnn,goal 1: <1> goal 2: <2>\nBo,<1>\n",
         "Ann,<1> and <2>.\nBo,my answer: (<1>)\n",
         "Ann: <1>\nAnn <<2>>\nBo，<1>。\n",
         "name;link\r\nAnn;<1>\r\n;\r\nAnn;<2>\r\nBo;<1>\r\n",
@@ -212,6 +214,12 @@ fn links_that_are_graded_as_one_student_are_reported() {
         ("Lab name,Who,Link\nRaft,Ann,<1>\nRaft,Bo,<2>\n", ":2: Raft: lines 2, 3 were graded as one student"),
         ("Email,Who,Link\nt@x.org,Ann,<1>\nt@x.org,Bo,<2>\n", "the same ID, “t@x.org”"),
         ("Ann,<1>,Bo,<2>\n", "If “Bo” is another student"),
+        ("Name,Link,Student,Link\nAnn,<1>,Bo,\n", "If “Bo” is another student"),
+        ("Name 1,Name 2,Link 1,Link 2\nAnn,Bo,<1>,\n", "If “Bo” is another student"),
+        ("Name,Partner,Link,Partner link\nAnn,Bo,<1>,<2>\n", "If “Bo” is another student"),
+        ("Ann,Bo,<1>,<2>\n", "If “Bo” is another student"),
+        ("Ann,,Bo,<2>\n", "If “Bo” is another student"),
+        ("Ann,<1>,Bo,\nCy,<1>,Di,<2>\n", "If “Bo” is another student"),
         ("Ann: <1> Bo: <2>\n", "If “Bo” is another student"),
         ("Name,Link,Partner,Link\nAnn,<1>,Bo,<2>\n", "If “Bo” is another student"),
         ("Name,Link,Partner,Link\nCy,<1>,,\nAnn,,Bo,<2>\n", "If “Bo” is another student"),
@@ -231,6 +239,19 @@ fn a_failed_script_is_graded_with_the_name_of_the_check() {
     assert_eq!(grade(&["--csv"]), (0, "\"Ann\",0\n".to_owned(), format!("quorate: Ann: failed “{check}”\n")));
     let table = grade(&["--table"]).1;
     assert!(table.ends_with(&format!(",problems,failed check\nAnn,,,0,0,,,{check}\n")), "{table}");
+}
+
+#[test]
+fn code_that_another_student_signed_is_reported() {
+    let work =
+        quorate::course::EXERCISES[0].solution(quorate::model::Lang::En).handed_out(false).signed("Ann");
+    let list = format!("Bob,{}\n", to_link(&work, None));
+    let grade = |format: &[&str]| {
+        with_file(&[&["grade", "script/register"], format].concat(), "copied.csv", list.as_str())
+    };
+    let remark = "Bob (submitted as “Ann”)\n";
+    assert_eq!(grade(&[]), (0, format!("✓ {remark}"), String::new()));
+    assert_eq!(grade(&["--csv"]), (0, "\"Bob\",1\n".to_owned(), format!("quorate: {remark}")));
 }
 
 #[test]

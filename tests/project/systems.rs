@@ -26,7 +26,7 @@ fn searching_for_a_system_finds_its_story() {
     for (lang, page) in TABLES {
         for (system, title, id) in rows(page) {
             let scenario = find(id).unwrap_or_else(|| panic!("no scenario {id}"));
-            assert!(scenario.is_about(system) && !scenario.story.is_empty(), "{system}: {id}");
+            assert!(!scenario.story.is_empty(), "{system}: {id}");
             assert_eq!(search(system, lang)[0].name, id, "{system}");
             assert_eq!(named_system(system, scenario), Some(system));
             assert_eq!(scenario.title.get(lang), title, "{system}");
@@ -48,4 +48,16 @@ fn a_system_is_known_by_its_first_five_letters() {
         [named("postgres failover"), named("consensus"), named("red")],
         [Some("PostgreSQL"), None, None]
     );
+}
+
+#[test]
+#[expect(deprecated, reason = "released programs still call it")]
+fn the_deprecated_search_requires_every_word() {
+    for (system, _, id) in TABLES.into_iter().flat_map(|(_, page)| rows(page)) {
+        let scenario = find(id).expect("a scenario");
+        assert!(
+            scenario.is_about(system) && !scenario.is_about(&format!("{system} xyzzy")),
+            "{system}: {id}"
+        );
+    }
 }

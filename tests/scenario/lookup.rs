@@ -72,3 +72,9 @@ fn every_topic_leads_to_scenarios_that_exist() {
         );
     }
 }
+
+#[test]
+fn a_name_with_a_slash_matches_only_names() {
+    let found = names("raft/", Lang::En);
+    assert!(!found.is_empty() && found.iter().all(|name| name.contains("raft/")), "{found:?}");
+}

@@ -25,7 +25,7 @@ struct Desk {
     is_refused: bool,
     /// Whether neither a platform nor the browser has accepted the latest work.
     is_unsaved: bool,
-    /// Whether it is the current student's. Other work is neither saved nor merged with saved work.
+    /// Whether the work belongs to the current student. Other work is neither saved nor merged with saved work.
     is_own: bool,
 }
 

@@ -34,7 +34,9 @@ pub(super) fn sign(host: &Host, name: &str) {
     };
     let name = storage::known_student(name).unwrap_or_else(|| name.to_owned());
     students.enter(&name);
-    host.act(Action::Open(Box::new(homework::resumed(handout.signed(&name), lang)), None));
+    let copy = handout.signed(&name);
+    homework::keep_starter(&copy);
+    host.act(Action::Open(Box::new(homework::resumed(copy, lang)), None));
 }
 
 /// Replaces the open work by the unsigned handout.

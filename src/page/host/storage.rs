@@ -18,6 +18,8 @@ const SIGNED: &str = "quorate.signed.";
 const PROBE: &str = "quorate.probe";
 const WORK: &str = "quorate.work.";
 const DRAFT: &str = "quorate.draft.";
+const SHARED: &str = "quorate.shared.";
+const STARTER: &str = "quorate.starter.";
 const EARLIER: &str = "quorate.earlier.";
 const PASSED: &str = "quorate.passed.";
 
@@ -157,7 +159,7 @@ pub(super) fn keep_tab_student(name: &str) {
 
 /// The student who signed a handout last in an earlier release, which shared drafts between students.
 pub(crate) fn legacy_student() -> Option<String> {
-    get(STUDENT)
+    Some(get(STUDENT)?.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 /// A name with the capitalisation in which it was entered in this browser before, if it was.
@@ -184,6 +186,35 @@ pub(crate) fn draft(exercise: &str) -> Option<String> {
 /// Stores that code.
 pub(crate) fn keep_draft(exercise: &str, source: &str) {
     set(&format!("{DRAFT}{exercise}"), source);
+}
+
+/// The keys of all drafts, in no particular order.
+pub(crate) fn draft_keys() -> Vec<String> {
+    let Some(store) = store() else { return Vec::new() };
+    let key = |index| Some(store.key(index).ok()??.strip_prefix(DRAFT)?.to_owned());
+    (0..store.length().unwrap_or(0)).filter_map(key).collect()
+}
+
+/// Copies the draft that an earlier release shared between students, once. Later practice does not change the copy.
+pub(crate) fn freeze_shared_draft(exercise: &str) {
+    if legacy_student().is_some() && shared_draft(exercise).is_none() {
+        set(&format!("{SHARED}{exercise}"), &draft(exercise).unwrap_or_default());
+    }
+}
+
+/// That copy, which is empty if there was no draft.
+pub(crate) fn shared_draft(exercise: &str) -> Option<String> {
+    get(&format!("{SHARED}{exercise}"))
+}
+
+/// The teacher's starter code for the homework with this key.
+pub(crate) fn starter(key: &str) -> Option<String> {
+    get(&format!("{STARTER}{key}"))
+}
+
+/// Stores that code.
+pub(crate) fn keep_starter(key: &str, source: &str) {
+    set(&format!("{STARTER}{key}"), source);
 }
 
 /// The drafts of an exercise that other code has replaced, as JSON.

@@ -33,23 +33,29 @@ const fn mark(is_passed: bool) -> &'static str {
 
 /// The menu of the code that is kept beside the draft, if there is any.
 pub(super) fn earlier(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
-    let all = Some(drafts::earlier(host, exercise)).filter(|all| !all.is_empty())?;
-    let option = |drafts::Earlier { code, replaced_ms }: &drafts::Earlier| {
+    let option = |drafts::Earlier { code, replaced_ms }: drafts::Earlier| {
         let date = |ms: f64| js_sys::Date::new(&ms.into()).to_locale_string(lang.tag(), &JsValue::UNDEFINED);
-        let name = match *replaced_ms {
+        let name = match replaced_ms {
             Some(ms) => say(words::REPLACED, lang, &[("when", &String::from(date(ms)))]),
             None => words::HAS_PASSED.get(lang).to_owned(),
         };
-        name + mark(drafts::has_passed(host, exercise, code))
+        (name + mark(drafts::has_passed(host, exercise, &code)), code)
     };
+    let others = drafts::of_other_handouts(host, exercise).into_iter();
+    let others = others.map(|code| (words::OTHER_HANDOUT.get(lang).to_owned(), code));
+    let (names, all): (Vec<String>, Vec<String>) =
+        drafts::earlier(host, exercise).into_iter().map(option).chain(others).unzip();
+    if all.is_empty() {
+        return None;
+    }
     let label = words::EARLIER.get(lang);
     let options: Vec<AttrValue> =
-        std::iter::once(label.into()).chain(all.iter().map(option).map(AttrValue::from)).collect();
+        std::iter::once(label.into()).chain(names.into_iter().map(AttrValue::from)).collect();
     let open = host.read(source);
-    let chosen = all.iter().position(|earlier| earlier.code == open).map_or(0, |place| place + 1);
+    let chosen = all.iter().position(|code| *code == open).map_or(0, |place| place + 1);
     let host = host.clone();
     let on_pick = Callback::from(move |place: usize| match place.checked_sub(1) {
-        Some(place) => ways::open_with(&host, exercise, all.get(place).map(|earlier| earlier.code.clone())),
+        Some(place) => ways::open_with(&host, exercise, all.get(place).cloned()),
         None => ways::open(&host, exercise),
     });
     Some(html! { <Picker class="code-earlier" {label} {options} {chosen} {on_pick} /> })
@@ -92,7 +98,7 @@ fn show_solution(host: &Host, exercise: &Exercise) {
     host.act(Action::Open(Box::new(exercise.solution(host.lang())), None));
 }
 
-/// A note if the open code is not saved, or is not the student's draft.
+/// A note if the open code is not saved, is not the student's draft, or has an unknown author.
 pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
     if let Some(handout) = host.read(homework::handout).filter(|_| !student::is_working(host)) {
         let text = if handout.student.is_empty() { words::NEEDS_NAME } else { words::NOT_YOURS };
@@ -105,6 +111,10 @@ pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang)
     }
     if drafts::is_refused(host) && drafts::of(host, exercise) != Some(host.read(source)) {
         return Some(html! { <p class="code-note"><span>{ words::NOT_STORED.get(lang) }</span></p> });
+    }
+    let shared = host.read(homework::handout).and_then(|handout| drafts::shared(exercise, &handout));
+    if shared.is_some_and(|code| code == host.read(source) && drafts::of(host, exercise) == Some(code)) {
+        return Some(html! { <p class="code-note"><span>{ words::WAS_SHARED.get(lang) }</span></p> });
     }
     // The buttons go with the note, so the panel takes the focus.
     let back = click(host, move |host| {

@@ -11,6 +11,7 @@ use quorate::scenario::Handout;
 use quorate::session::Intent;
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
+use std::collections::BTreeSet;
 
 /// Code that is not the draft any more.
 #[derive(Serialize, Deserialize)]
@@ -25,7 +26,7 @@ pub(super) struct Earlier {
 struct Refused(Cell<bool>);
 
 /// The storage key of a student's homework.
-fn homework_key(exercise: Option<&Exercise>, handout: &Handout) -> String {
+pub(super) fn homework_key(exercise: Option<&Exercise>, handout: &Handout) -> String {
     format!("{}/{}/{}", practice_key(exercise), handout.id, handout.student.to_lowercase())
 }
 
@@ -64,14 +65,36 @@ pub(super) fn of(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
 pub(super) fn resume(exercise: Option<&Exercise>, handout: &Handout) -> Option<String> {
     let (key, practice) = (homework_key(exercise, handout), practice_key(exercise));
     stored(&key).or_else(|| {
-        storage::legacy_student().filter(|name| handout.id.is_empty() && name.trim() == handout.student)?;
-        let draft = stored(practice)?;
+        storage::freeze_shared_draft(practice);
+        let draft = shared(exercise, handout)?;
         storage::keep_draft(&key, &draft);
         if storage::passed(practice).as_ref() == Some(&draft) {
             storage::keep_passed(&key, &draft);
         }
         Some(draft)
     })
+}
+
+/// The shared draft of an earlier release, if this student inherits it. Its author is unknown.
+pub(super) fn shared(exercise: Option<&Exercise>, handout: &Handout) -> Option<String> {
+    storage::legacy_student().filter(|name| handout.id.is_empty() && *name == handout.student)?;
+    storage::shared_draft(practice_key(exercise)).filter(|draft| !draft.trim().is_empty())
+}
+
+/// The exercise and the student in a [`homework_key`]; `None` for a practice key.
+fn exercise_and_student(key: &str) -> Option<(&str, &str)> {
+    let (exercise, rest) = key.split_once('/')?;
+    Some((exercise, rest.split_once('/')?.1))
+}
+
+/// The current student's drafts for other handouts of the open homework's exercise.
+pub(super) fn of_other_handouts(host: &Host, exercise: Option<&Exercise>) -> Vec<String> {
+    let key = key(host, exercise).unwrap_or_default();
+    let Some(own) = exercise_and_student(&key) else { return Vec::new() };
+    let keys = storage::draft_keys().into_iter().filter(|other| exercise_and_student(other) == Some(own));
+    let (all, draft): (BTreeSet<String>, _) =
+        (keys.filter_map(|other| stored(&other)).collect(), stored(&key));
+    all.into_iter().filter(|code| Some(code) != draft.as_ref()).collect()
 }
 
 /// Whether this very code has passed the test of an exercise.
@@ -101,6 +124,9 @@ pub(super) fn earlier(host: &Host, exercise: Option<&Exercise>) -> Vec<Earlier> 
 
 /// Makes code the draft, in place of the code that it was `made_from`. Returns whether the browser has stored it.
 fn store(name: &str, code: &str, made_from: Option<&str>) -> bool {
+    if exercise_and_student(name).is_none() {
+        storage::freeze_shared_draft(name);
+    }
     // The mark of an earlier release must not move on with the draft.
     storage::passed(name).inspect(|passed| storage::keep_passed(name, passed));
     let mut all = replaced(name);

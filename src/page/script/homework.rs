@@ -1,7 +1,7 @@
 //! An exercise that a teacher has handed out. It stays homework while its failures and its drafts are opened.
 
 use super::{drafts, editor, source, testing, ways, words};
-use crate::host::Host;
+use crate::host::{Host, storage};
 use crate::words::say;
 use quorate::course::{Exercise, exercise_of, scenario_of};
 use quorate::model::Lang;
@@ -28,8 +28,21 @@ pub(crate) fn blank(copy: &Scenario, lang: Lang) -> Scenario {
     if !is_code(copy) {
         return unsigned;
     }
-    let skeleton = ways::skeleton(copy.script().and_then(exercise_of), lang);
+    let starter = storage_key(copy).and_then(|key| storage::starter(&key));
+    let skeleton = ways::with_code(copy.script().and_then(exercise_of), starter, lang);
     Scenario { id: String::new(), handout: unsigned.handout, ..skeleton }
+}
+
+fn storage_key(copy: &Scenario) -> Option<String> {
+    let handout = copy.handout.as_ref().filter(|_| is_code(copy))?;
+    Some(drafts::homework_key(copy.script().and_then(exercise_of), handout))
+}
+
+/// Saves the teacher's code in a newly signed handout, so that [`blank`] can restore it.
+pub(crate) fn keep_starter(copy: &Scenario) {
+    if let Some((key, code)) = storage_key(copy).zip(copy.script()) {
+        storage::keep_starter(&key, code);
+    }
 }
 
 /// A newly signed handout with its student's draft, if there is one.
@@ -42,7 +55,7 @@ pub(crate) fn resumed(copy: Scenario, lang: Lang) -> Scenario {
 
 /// Saves the open homework as its student's draft, unless they have one.
 pub(crate) fn keep_first_draft(host: &Host) {
-    if host.read(handout).is_some() && drafts::of(host, host.read(exercise)).is_none() {
+    if host.read(handout).is_some_and(|handout| drafts::resume(host.read(exercise), &handout).is_none()) {
         drafts::keep(host);
     }
 }

@@ -29,6 +29,8 @@ crate::words::words! {
     AS_DRAFT: "Use this version";
     EARLIER: "Your earlier code";
     REPLACED: "Replaced on {when}";
+    OTHER_HANDOUT: "From another assignment link";
+    WAS_SHARED: "This code was restored from a draft shared by all users of this browser. If it is not yours, reset the code.";
     HAS_PASSED: "Passing version";
     NOT_STORED: "Your code could not be saved because browser storage is full or disabled. Save it as a file instead.";
     NEEDS_NAME: "The code is read-only until you enter your name.";

@@ -42,6 +42,8 @@ struct Open {
     goal: Option<usize>,
     /// The beat of the goal whose solution is being recorded.
     recorded: Option<usize>,
+    /// Whether the student who signed it has worked on it in this tab. This stays true after they sign out.
+    was_owned: bool,
 }
 
 impl Open {
@@ -61,7 +63,19 @@ impl Open {
             mode,
             goal,
             recorded,
+            was_owned: false,
         }
+    }
+
+    /// The state that follows this one.
+    fn next(&self, host: &Host, session: &Session, mode: Mode) -> Self {
+        let next = Self::of(session, mode);
+        Self { was_owned: next.is_draft(host) || self.was_owned && next.is_made_from_that_of(self), ..next }
+    }
+
+    /// Whether this is a student's work in progress, as opposed to a submission that is being viewed.
+    fn is_draft(&self, host: &Host) -> bool {
+        self.was_owned || host.state::<Students>().owns(&self.opened)
     }
 
     fn is(&self, other: &Self) -> bool {
@@ -88,7 +102,7 @@ impl Open {
         if let Some(recorded) = recorded {
             link.push_str(&format!("&record={recorded}"));
         }
-        if owner(&self.opened).is_some() {
+        if self.is_draft(host) {
             // Unlike a submission, this address stays in the browser's history. See `opening::withheld`.
             link.push_str("&draft=1");
         }
@@ -121,7 +135,7 @@ impl Address {
             self.write(host);
             return false;
         }
-        let open = Open::of(session, mode);
+        let open = self.open.next(host, session, mode);
         if !open.is_made_from_that_of(&self.open) {
             // The entry that is left must contain its final state.
             self.write(host);
@@ -158,7 +172,7 @@ impl Address {
     /// Stores a change that is not written yet. The address already names something else, so it stays as it is.
     pub(super) fn leave(&mut self, host: &Host, session: &Session, mode: Mode) {
         if !session.plays_recording() {
-            self.open = Open::of(session, mode);
+            self.open = self.open.next(host, session, mode);
         }
         if self.is_behind() {
             let (link, made_from) = self.open.links(host);

@@ -164,7 +164,10 @@ impl Grading {
         }
         group_identical(&mut self.grades.people);
         if exercise_set_by(&self.grades.lesson).is_some() {
-            self.grades.people.iter_mut().for_each(homework::sign_links);
+            for person in 0..self.grades.people.len() {
+                let signature = self.signature(person);
+                homework::sign_links(&mut self.grades.people[person], signature.as_deref());
+            }
         }
         self.grades
     }

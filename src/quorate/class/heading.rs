@@ -33,6 +33,32 @@ const WORDS: [(Column, &str); 8] = [
 /// Things whose name or ID is not a student's, as in “Quiz name”.
 const THINGS: &str = "quiz test exam exercise homework task activity form survey section 测验 考试 作业 问卷";
 
+/// Headings for a second student in the same row.
+const PARTNERS: &str = "partner partners teammate teammates 搭档 队友 同伴 组员";
+
+/// Headings for free text.
+const COMMENTS: &str =
+    "comment comments note notes remark remarks feedback explanation explain 备注 说明 留言";
+
+/// Whether a heading contains one of these space-separated words.
+fn mentions(head: &str, words: &str) -> bool {
+    let head = head.to_lowercase();
+    words.split(' ').any(|word| {
+        head.split(|letter: char| !letter.is_alphabetic()).any(|own| own == word)
+            || word.starts_with(|first| first >= '\u{2e80}') && head.contains(word)
+    })
+}
+
+/// Whether a column identifies the student's partner.
+pub(super) fn is_partner(head: &str) -> bool {
+    mentions(head, PARTNERS) && Column::of(head) != Column::Link
+}
+
+/// Whether a column holds comments or times, and therefore no names.
+pub(super) fn is_annotation(head: &str) -> bool {
+    mentions(head, COMMENTS) || Column::of(head) == Column::Time
+}
+
 impl Column {
     /// Whether its cells can tell people apart.
     pub(super) const fn identifies(self) -> bool {
@@ -40,17 +66,13 @@ impl Column {
     }
 
     pub(super) fn of(head: &str) -> Self {
-        let head = head.to_lowercase();
-        let has = |word: &str| {
-            head.split(|letter: char| !letter.is_alphabetic()).any(|own| own == word)
-                || word.starts_with(|first| first >= '\u{2e80}') && head.contains(word)
-        };
-        let stem = stem(&head);
+        let has = |words: &str| mentions(head, words);
+        let stem = stem(head);
         let mut attributes = THINGS.split(' ').filter_map(|thing| stem.strip_prefix(thing));
         if attributes.any(|attribute| ["name", "id", "名字"].contains(&attribute)) {
             return Self::Other;
         }
-        match WORDS.iter().find(|(_, words)| words.split(' ').any(has)).map(|(column, _)| *column) {
+        match WORDS.iter().find(|(_, words)| has(words)).map(|(column, _)| *column) {
             Some(Self::Number) if has("student") => Self::Id,
             Some(Self::Number) if has("name") => Self::Name,
             column => column.unwrap_or(Self::Other),

@@ -38,13 +38,13 @@ pub(super) fn failed_check(report: &TestReport) -> Option<Words> {
     Some(check.map_or(&failure.sentence, |check| &check.name).clone())
 }
 
-/// Adds the student's name to the link to their code, so that the playground does not save it as the teacher's draft.
-pub(super) fn sign_links(person: &mut Person) {
+/// Adds the author's name to the link to the code, so that the playground does not save it as the teacher's draft.
+pub(super) fn sign_links(person: &mut Person, signature: Option<&str>) {
     for attempt in person.attempts.iter_mut().flatten() {
         if let Ok(Some((mut scenario, at))) = from_link(&attempt.link) {
             scenario.id.clear();
             scenario.handout.get_or_insert_default();
-            attempt.link = to_link(&scenario.signed(&person.name), at);
+            attempt.link = to_link(&scenario.signed(signature.unwrap_or(&person.name)), at);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Reads a class list: lines of `name,link`, or a table as spreadsheets and forms export it.
 
-use super::heading::{Column, likeness, list_starts, stem};
+use super::heading::{Column, is_annotation, is_partner, likeness, list_starts, stem};
 use super::links::{is_ours, split, unwrapped};
 use super::names::{is_alike, is_same_name};
 use csv::{ReaderBuilder, StringRecord};
@@ -11,6 +11,9 @@ const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// What people write where they have no id, in lower case and without punctuation.
 const PLACEHOLDERS: &str = "na nan none null nil no unknown tbd tba 无 暂无 没有 未知 空";
+
+/// Words that connect or label the links of one student, as in “and goal 2”.
+const LINK_LABELS: &str = "and or for goal task link answer 和 目标 任务 链接 答案";
 
 /// What a person has handed in, in one row.
 pub(super) struct Entry {
@@ -81,7 +84,7 @@ impl Row {
         cells.iter().any(|cell| !cell.is_empty() && !is_time(cell)).then_some(Self { cells, ..*self })
     }
 
-    /// The first text between two of its links, other than a conjunction.
+    /// The first text between two of its links, other than a label.
     fn text_between(&self, links: &[String]) -> Option<String> {
         let text = self.cells.join(" ");
         let mut rest = text.split_once(links.first()?.as_str())?.1;
@@ -89,7 +92,7 @@ impl Row {
             let (between, after) = rest.split_once(link.as_str())?;
             rest = after;
             let between = between.trim_matches(|letter: char| !letter.is_alphanumeric());
-            (!["", "and", "or", "和"].contains(&between)).then(|| one_line(between))
+            (!between.is_empty() && !is_link_label(between)).then(|| one_line(between))
         })
     }
 
@@ -121,15 +124,22 @@ pub(super) fn entries(text: &str) -> Result<Vec<Entry>, Unclosed> {
         Some((_, place)) => (rows[place.0].cells.as_slice(), &rows[place.0 + 1..]),
         None => (&[][..], rows.as_slice()),
     };
-    let has_links = |column: usize| {
-        rows.iter().filter_map(|row| row.cells.get(column)).any(|cell| split(cell).1.into_iter().any(is_ours))
-    };
-    let mut entries = match list_starts(heading, has_links) {
+    let mut entries = match list_starts(heading, |column| has_links(rows, column)) {
         Some(starts) => side_by_side(heading, rows, &starts),
         None => entries_under(heading, rows),
     };
     mark_shared_ids(&mut entries);
     Ok(entries)
+}
+
+fn has_links(rows: &[Row], column: usize) -> bool {
+    rows.iter().filter_map(|row| row.cells.get(column)).any(|cell| split(cell).1.into_iter().any(is_ours))
+}
+
+fn is_link_label(text: &str) -> bool {
+    let mut words = text.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty());
+    text.contains(char::is_alphabetic)
+        && words.all(|word| LINK_LABELS.split(' ').any(|label| label.eq_ignore_ascii_case(word)))
 }
 
 /// The entries of the lists that start in these columns, one list after the other.
@@ -151,11 +161,24 @@ fn entries_under(heading: &[String], rows: &[Row]) -> Vec<Entry> {
         rows.iter().filter(|row| row.cells.get(column).is_some_and(|cell| is_zero(cell))).count()
     };
     let zero_column = (0..columns.len()).find(|column| columns[*column].identifies() && zeros(*column) == 1);
+    let mut link_columns: BTreeSet<usize> =
+        (0..columns.len()).filter(|column| columns[*column] == Column::Link).collect();
+    for row in rows {
+        link_columns
+            .extend((0..row.cells.len()).filter(|column| has_links(std::slice::from_ref(row), *column)));
+    }
     let mut stems = BTreeSet::new();
     let second_name_column = (0..columns.len())
         .find(|column| columns[*column] == Column::Name && !stems.insert(stem(&heading[*column])));
-    let first_link_column = rows.iter().filter_map(Row::link_column).min().unwrap_or(usize::MAX);
-    let table = Table { columns, zero_column, link_column, first_link_column, second_name_column };
+    let table = Table {
+        columns,
+        zero_column,
+        link_column,
+        link_columns,
+        second_name_column,
+        partner_column: heading.iter().position(|head| is_partner(head)),
+        annotations: heading.iter().map(|head| is_annotation(head)).collect(),
+    };
     rows.iter().filter(|row| row.cells != heading).map(|row| table.entry(row)).collect()
 }
 
@@ -224,8 +247,11 @@ struct Table {
     zero_column: Option<usize>,
     /// The column in which links usually stand.
     link_column: Option<usize>,
-    /// The leftmost column in which any row has a link.
-    first_link_column: usize,
+    /// The columns that have a link in any row, or a heading for links.
+    link_columns: BTreeSet<usize>,
+    partner_column: Option<usize>,
+    /// Whether each column holds comments or times.
+    annotations: Vec<bool>,
     /// A column that repeats the heading of an earlier name column.
     second_name_column: Option<usize>,
 }
@@ -260,16 +286,44 @@ impl Table {
         let zero = self.zero_column.and_then(|column| row.cells.get(column)).filter(|cell| is_zero(cell));
         let name = name.or_else(|| zero.cloned()).or_else(|| beside(&cells, column));
         let (is_anonymous, name) = (name.is_none(), name.unwrap_or_else(|| row.line.to_string()));
-        let second_name =
-            self.second_name_column.and_then(|column| row.cells.get(column)).map(|cell| label(cell));
-        let second_name = second_name
-            .filter(|name| !name.is_empty() && links.len() > 1)
-            .or_else(|| row.text_between(&links));
-        // The first of two students in a row may have no link.
-        let mut skipped = row.cells.iter().take(column).skip(self.first_link_column).skip(1);
-        let second_name = second_name
-            .or_else(|| skipped.find(|cell| !cell.is_empty() && !is_moved).map(|cell| label(cell)));
+        let second_name = if is_moved { row.text_between(&links) } else { self.second_name(row, &links) };
+        let second_name = second_name.or_else(|| self.second_name_before(&row.cells, column, &links));
         Entry { line: row.line, name, is_anonymous, typed, id, is_id_shared: false, links, second_name }
+    }
+
+    /// Text in a row that may name a second student, who need not have a link.
+    fn second_name(&self, row: &Row, links: &[String]) -> Option<String> {
+        let mut row = Row { cells: row.cells.clone(), ..*row };
+        for (cell, _) in
+            row.cells.iter_mut().zip(&self.annotations).filter(|(_, is_annotation)| **is_annotation)
+        {
+            *cell = split(cell).1.join(" ");
+        }
+        let text = |column: usize| row.cells.get(column).map(|cell| label(cell));
+        let own = self.columns.iter().position(|column| *column == Column::Name).and_then(text);
+        let is_other = |name: &String| !own.as_ref().is_some_and(|own| is_same_name(own, name));
+        let repeated = self.second_name_column.filter(|_| self.link_columns.len() > 1 || links.len() > 1);
+        let (first, last) = (*self.link_columns.first()?, *self.link_columns.last()?);
+        let between = (first..last.min(row.cells.len())).filter(|column| !self.link_columns.contains(column));
+        let mut names = self.partner_column.into_iter().chain(repeated).chain(between).filter_map(text);
+        names
+            .find(|name| !is_placeholder(name) && !is_link_label(name) && is_other(name))
+            .or_else(|| row.text_between(links))
+    }
+
+    /// In a list without a heading, the second of two names in a row with several links or with a gap for a link.
+    fn second_name_before(&self, cells: &[String], column: usize, links: &[String]) -> Option<String> {
+        let is_name = |text: &String| {
+            text.contains(char::is_alphabetic)
+                && !text.contains('@')
+                && !is_time(text)
+                && !is_link_label(text)
+        };
+        let second = cells.iter().take(column).map(|cell| label(cell)).filter(is_name).nth(1);
+        second.filter(|_| {
+            self.columns.is_empty()
+                && (links.len() > 1 || cells.iter().take(column).skip(1).any(String::is_empty))
+        })
     }
 
     /// The name of a signed-in account, or nothing. Microsoft Forms writes it after two times and the mail address.

@@ -10,6 +10,7 @@ use crate::course::whole_test;
 use crate::model::{Lang, said};
 use clap::Args;
 use std::io::Write;
+use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::thread;
@@ -31,7 +32,7 @@ pub(super) struct Options {
     /// The lesson or exercise: a file, the name of a gallery scenario, or a link.
     lesson: String,
     /// The file of submissions, or `-` for standard input. It contains a name and links on each line, or a
-    /// table exported from a spreadsheet or form. It can have up to 64 MB.
+    /// table exported from a spreadsheet or form. The maximum size is 64 MB.
     file: PathBuf,
     /// Print the grades as CSV: the name, then 1 or 0 for each goal.
     #[arg(long)]
@@ -123,13 +124,16 @@ fn advance(grading: &mut Grading, interrupt: &Interrupt, lang: Lang) -> std::io:
         if let Some(scenario) = grading.untested() {
             // A test can take minutes, so Ctrl-C does not wait for it.
             let (tested, (sender, receiver)) = (scenario.clone(), channel());
-            thread::Builder::new().spawn(move || _ = sender.send(whole_test(&tested)))?;
+            let test = thread::Builder::new().spawn(move || _ = sender.send(whole_test(&tested)))?;
             while continues(grading) {
-                let report = receiver.recv_timeout(POLL);
-                if report != Err(RecvTimeoutError::Timeout) {
-                    grading.take_report(&scenario, report.ok().flatten().as_ref());
-                    break;
+                match receiver.recv_timeout(POLL) {
+                    Err(RecvTimeoutError::Timeout) => continue,
+                    Err(RecvTimeoutError::Disconnected) => {
+                        test.join().unwrap_or_else(|panic| resume_unwind(panic))
+                    }
+                    Ok(report) => grading.take_report(&scenario, report.as_ref()),
                 }
+                break;
             }
         } else if grading.advance() {
             break;
@@ -183,13 +187,19 @@ fn print_goals(people: &[Person], format: Format, lang: Lang, out: &mut impl Wri
             let mark = |is_reached| if is_reached { yes } else { no };
             person.reached().map(|is_reached| if *is_graded { mark(is_reached) } else { none }).collect()
         };
+        let signed = (!person.signed.is_empty()).then(|| {
+            said!(
+                lang,
+                "{who} (submitted as “{student}”)",
+                who = who.as_str(),
+                student = person.signed.as_str()
+            )
+        });
+        let label = signed.as_deref().unwrap_or(&who);
         let remark = match &person.failed_check {
-            Some(check) => {
-                Some(said!(lang, "{who}: failed “{check}”", who = who.as_str(), check = check.get(lang)))
-            }
-            None => {
-                person.is_pending.then(|| said!(lang, "{who}: not graded (interrupted)", who = who.as_str()))
-            }
+            Some(check) => Some(said!(lang, "{who}: failed “{check}”", who = label, check = check.get(lang))),
+            None if person.is_pending => Some(said!(lang, "{who}: not graded (interrupted)", who = label)),
+            None => signed,
         };
         if format == Format::Csv {
             // This format has no header, so another column would be read as a goal.

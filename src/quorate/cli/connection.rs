@@ -1,4 +1,7 @@
 //! Connects `quorate serve` to its socket. Each connection has its own thread and carries one HTTP request.
+//!
+//! This uses `httparse` instead of the `oxhttp` server, which hard-codes its header limit, the `Content-Length` of
+//! HEAD responses and the printing of its errors.
 
 use http::{Method, Request, Response, StatusCode};
 use std::io::{self, BufRead, BufReader, BufWriter, Read, Write};

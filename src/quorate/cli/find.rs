@@ -70,7 +70,7 @@ pub(crate) struct Find {
     /// Write the counterexample to this file as a Rust test.
     #[arg(long, value_name = "FILE")]
     test: Option<PathBuf>,
-    /// Merge the reports from several shards and print the result. Each file can have up to 64 MB.
+    /// Merge the reports from several shards and print the result. The maximum file size is 64 MB.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with = "scenario")]
     merge: Vec<PathBuf>,
     #[command(flatten)]

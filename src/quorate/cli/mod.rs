@@ -179,8 +179,8 @@ enum Command {
     /// field shows which phase is treated as the read phase and which as the write phase.
     #[command(after_long_help = quorum::HELP)]
     Quorum {
-        /// Files, names of gallery scenarios, links, or `-` for standard input, which is the default. Each file can
-        /// have up to 64 MB.
+        /// Files, names of gallery scenarios, links, or `-` for standard input, which is the default. The maximum
+        /// file size is 64 MB.
         files: Vec<PathBuf>,
         #[command(flatten)]
         output: readable::Output,

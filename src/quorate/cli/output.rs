@@ -63,6 +63,8 @@ pub(super) fn unwritable(path: &Path, error: &io::Error) -> Failure {
 
 /// Replaces a regular file atomically, keeping its permissions and symbolic links. Devices and pipes are written directly.
 ///
+/// A file that is mounted individually or is in a read-only folder is overwritten in place, so a failed write truncates it.
+///
 /// # Errors
 ///
 /// Fails if the file cannot be written.

@@ -116,7 +116,7 @@ pub(crate) struct Arguments {
     /// Print one JSON object for each range of values whose runs have the same kind of outcome.
     #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "csv", "merge"])]
     stretches: bool,
-    /// Merge the --lines output of one or more shards and print the table. Each file can have up to 512 MB.
+    /// Merge the --lines output of one or more shards and print the table. The maximum file size is 512 MB.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines"])]
     merge: Vec<PathBuf>,
 }

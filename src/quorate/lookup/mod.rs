@@ -53,7 +53,8 @@ pub fn items(lang: Lang) -> Vec<Item> {
         .collect()
 }
 
-/// Returns the items that match a query, the best first. An item whose name or title contains the query always matches.
+/// Returns the items that match a query, the best first. An item whose name or title contains the query always matches,
+/// except that part of a name with its slash, such as `raft/`, matches only names.
 #[must_use]
 pub fn search(query: &str, lang: Lang) -> Vec<Item> {
     static INDEX: OnceLock<Index> = OnceLock::new();
@@ -67,13 +68,14 @@ pub fn search(query: &str, lang: Lang) -> Vec<Item> {
     }
     let index = INDEX.get_or_init(corpus::index);
     let scores = index.scores(&Query::read(&query, &index.words), items.len());
+    let is_name = query.contains('/') && items.iter().any(|item| item.name.contains(&query));
     let mut found = Vec::new();
     for (item, score) in items.into_iter().zip(scores) {
         let title = item.title.to_lowercase();
         // Exercises have general titles, which a story explains better.
         if item.name == query || title == query && !matches!(item.kind, Kind::Exercise) {
             found.push((f64::INFINITY, item));
-        } else if score > 0.0 || item.name.contains(&query) || title.contains(&query) {
+        } else if item.name.contains(&query) || !is_name && (score > 0.0 || title.contains(&query)) {
             found.push((score, item));
         }
     }

@@ -21,6 +21,7 @@ pub const OF_RUN: [&str; 15] = *super::EDITABLE.first_chunk().expect("the list o
 impl Scenario {
     /// Whether every word of `search` occurs in the scenario's texts, in the name or keywords of its protocol, or in
     /// the name of a property that its claims mention.
+    #[deprecated = "the gallery and `quorate list` use a ranked search instead"]
     #[must_use]
     pub fn is_about(&self, search: &str) -> bool {
         let properties = self.claims.iter().filter_map(|claim| claim.what.property());

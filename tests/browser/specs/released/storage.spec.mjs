@@ -97,6 +97,20 @@ test("a draft from an earlier release continues as homework only for the student
   }
 });
 
+test("a shared draft is restored with a note, and without later practice", async ({ page }) => {
+  const items = JSON.parse(frozen("ea51be13/storage.json"));
+  await revisit(page, { ...items, "quorate.student": "Ann  Lee" }, "./#scenario=script/register");
+  await editor(page).press("ControlOrMeta+Home");
+  await page.keyboard.insertText("// By Cy\n");
+  await expect.poll(() => stored(page, "quorate.draft.register")).toContain("// By Cy");
+  await page.goto(linkTo(JSON.parse(frozen("b030bc42/documents/own.homework.json"))));
+  await page.getByRole("textbox", { name: "Your name" }).fill("Ann Lee");
+  await page.keyboard.press("Enter");
+  await expect(panel(page)).toContainText("restored from a draft shared by all users");
+  await expect(editor(page)).toContainText("// By Ann Lee");
+  await expect(editor(page)).not.toContainText("// By Cy");
+});
+
 test("a student's code and passed exercises come back", async ({ page }) => {
   const items = JSON.parse(frozen("ea51be13/storage.json"));
   await revisit(page, items, "./#scenario=script/election");

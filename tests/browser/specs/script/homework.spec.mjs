@@ -3,7 +3,7 @@
 import { check } from "../../support/axe.mjs";
 import { button, editor, panel, saved } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, gallery, open } from "../../support/steps.mjs";
+import { addressWith, gallery, linkTo, open } from "../../support/steps.mjs";
 
 /** @typedef {import("@playwright/test").Page} Page */
 
@@ -72,13 +72,21 @@ test("each student continues with their own code for each handout", async ({ pag
   await begin(page, "ann");
   await expectAuthors(page, ["Ann"]);
 
-  for (const [address, authors] of [["./", ["Ann"]], [first, ["Ann"]], [bobs, ["Ann"]], [second, []]]) {
+  for (const address of ["./", first, bobs]) {
     const tab = await context.newPage();
     await tab.goto(address);
     await begin(tab, "Ann");
-    await expectAuthors(tab, authors);
+    await expectAuthors(tab, ["Ann"]);
     await tab.close();
   }
+  await page.goto(second);
+  await begin(page, "Ann");
+  const earlier = page.getByRole("combobox", { name: "Your earlier code" });
+  await expect(earlier.getByRole("option")).toHaveText(["Your earlier code", "From another assignment link"]);
+  await expect(editor(page)).not.toContainText("// by ");
+  await earlier.selectOption({ index: 1 });
+  await expect(editor(page)).toContainText("// by Ann");
+
   await open(page);
   await gallery(page, /^1\. /);
   await expectAuthors(page, []);
@@ -118,6 +126,8 @@ test("a submission can be edited without saving or submitting it", async ({ page
   await edit(teacher, "the teacher");
   await check(teacher, "a submission");
   expect(await teacher.evaluate(() => ({ ...localStorage }))).toEqual(before);
+  await teacher.reload();
+  await expect(panel(teacher)).toContainText("This code belongs to Ann.");
   await submit(teacher);
   await nameBox(teacher).fill("Bob");
   await teacher.keyboard.press("Enter");
@@ -139,4 +149,15 @@ test("blocked storage is reported for as long as it lasts, and students stay apa
   }
   await page.evaluate(() => history.go(-2));
   await begin(page, "Bob");
+});
+
+test("the next student gets the teacher's starter code", async ({ page }) => {
+  const script = "// exercise: register\n// A hint\nexport function start(node) {}\n";
+  await page.goto(`./${linkTo({ version: 1, protocol: "script", script, handout: { id: "week-1" } })}`);
+  await begin(page, "Ann");
+  await edit(page, "Ann");
+  await submit(page);
+  await page.getByRole("button", { name: "Not you?" }).click();
+  await begin(page, "Bob");
+  await expect(editor(page)).toContainText("// A hint");
 });
