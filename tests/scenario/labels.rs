@@ -361,6 +361,22 @@ fn term_and_vote(run: &dyn Cluster, node: NodeId, event: u32) -> (u32, Option<No
 }
 
 #[test]
+fn votes_for_two_leaders_of_one_term_have_different_colors() {
+    let scenario = find("raft/two-leaders").expect("a scenario");
+    let mut run = Run::of(scenario).cluster;
+    let tale = Tale::of(scenario, &scenario.story, true, &*run);
+    let violated = run.violations()[0].event;
+    let stop = tale.stops().iter().find(|stop| stop.event >= violated).expect("a step");
+    run.seek(stop.moment(&*run));
+    let marks = draw(scenario, &mut *run, Some(stop), SCREENS[1], Lang::En, &mut Stage::default());
+    let [one, other] = ["vote: S1", "vote: S2"].map(|text| {
+        let vote = marks.iter().find(|mark| mark.text == text).expect("a vote");
+        vote.classes.split(' ').rfind(|class| class.starts_with("hue-")).expect("a color")
+    });
+    assert_ne!(one, other);
+}
+
+#[test]
 fn the_lecture_shows_every_term_and_vote_beside_the_logs() {
     let projectors = [((1_366.0, 410.0), 1.37), ((1_024.0, 520.0), 1.31), ((1_920.0, 730.0), 1.92)];
     let mut faults = Vec::new();

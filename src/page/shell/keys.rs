@@ -7,7 +7,10 @@ use crate::platform::dom;
 use crate::watch::{Veil, answer};
 use crate::words;
 use quorate::model::{Lang, Text, Time};
-use quorate::session::{Action, Edit, Selection, Session, Speed};
+use quorate::scenario::Scenario;
+use quorate::session::{Action, Edit, Intent, Selection, Session, Speed};
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
@@ -86,10 +89,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
         // The keys of a presenter's remote control. While the picture is covered, they only uncover it.
         "PageDown" | "PageUp" | "ArrowRight" | "ArrowLeft" if veil != Veil::None => Asked::Veil(Veil::None),
         "PageDown" | "ArrowRight" if mode == Mode::Present && !steers => go_on(host),
-        "PageUp" | "ArrowLeft" if mode == Mode::Present && !steers => {
-            host.act(Action::Select(Selection::Nothing));
-            act(host, Action::Tell(-1))
-        }
+        "PageUp" | "ArrowLeft" if mode == Mode::Present && !steers => go_back(host),
         "PageDown" if tells => act(host, Action::Tell(1)),
         "PageUp" if tells => act(host, Action::Tell(-1)),
         "." | "b" if mode == Mode::Present => Asked::Veil(Veil::Black),
@@ -136,7 +136,7 @@ fn go_on(host: &Host) -> Asked {
     match goal.filter(|_| waits) {
         Some(true) => {
             if let Some(next) = host.read(|session| session.origin().leads_to()) {
-                host.act(Action::Open(Box::new(next), None));
+                open_next(host, next);
             }
         }
         Some(false) => {
@@ -150,9 +150,37 @@ fn go_on(host: &Host) -> Asked {
                 (is_over && !session.is_edited() && session.computing().is_none())
                     .then(|| session.scenario().leads_to())?
             });
-            host.act(next.map_or(Action::Tell(1), |next| Action::Open(Box::new(next), None)));
+            match next {
+                Some(next) => open_next(host, next),
+                None => host.act(Action::Tell(1)),
+            }
         }
     }
+    Asked::Done
+}
+
+/// The lessons that the presenter has clicked past, oldest first.
+#[derive(Default)]
+struct Presented(RefCell<Vec<Rc<Scenario>>>);
+
+fn open_next(host: &Host, next: Scenario) {
+    let lesson = host.read(|session| Rc::clone(session.origin()));
+    host.state::<Presented>().0.borrow_mut().push(lesson);
+    host.act(Action::Open(Box::new(next), None));
+}
+
+/// Goes back one step. From the first step, returns to the last step of the lesson that led to this one.
+fn go_back(host: &Host) -> Asked {
+    host.act(Action::Select(Selection::Nothing));
+    let previous = host.read(|session| {
+        let is_at_start = session.goal().unwrap_or(session.stop()) == 0 && !session.is_edited();
+        host.state::<Presented>().0.borrow_mut().pop_if(|lesson| {
+            is_at_start && lesson.leads_to().is_some_and(|next| next.title == session.opened().title)
+        })
+    });
+    let Some(previous) = previous else { return act(host, Action::Tell(-1)) };
+    host.act(Action::Open(Box::new(Scenario::clone(&previous)), None));
+    host.perform(Intent::TellLast);
     Asked::Done
 }
 

@@ -54,6 +54,9 @@ pub enum Intent {
     /// Takes back one edit, and keeps the others.
     #[doc(hidden)]
     Revert(Deviation),
+    /// Goes to the last step of the story as soon as the run is computed, even past unanswered questions.
+    #[doc(hidden)]
+    TellLast,
 }
 
 impl Session {
@@ -92,6 +95,7 @@ impl Session {
                 self.shift_intervention(place, &hand, by, is_step, gesture);
             }
             Intent::Set { parameter, value, gesture } => self.set(parameter, value, gesture),
+            Intent::TellLast => self.when_computed(Self::tell_last),
             Intent::Unpin => self.unpin(),
             Intent::Revert(edit) => self.revert(edit)?,
         }

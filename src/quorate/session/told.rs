@@ -249,6 +249,12 @@ impl Session {
         }
     }
 
+    pub(super) fn tell_last(&mut self) {
+        if let Some(telling) = self.telling(self.narrator.reader.lang) {
+            self.tell((telling.stops - 1 - telling.place) as i32);
+        }
+    }
+
     /// Begins a goal of the open scenario's story.
     pub(super) fn begin_goal(&mut self, beat: usize) {
         // Once something is changed, a number could mean another message.

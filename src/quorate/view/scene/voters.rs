@@ -3,7 +3,7 @@
 use super::actors::{Line, duty};
 use super::wording::{Fill, Tag, Wording};
 use super::{DETAILED_MAX, Scene};
-use crate::model::said;
+use crate::model::{NodeId, said};
 use crate::sim::Frame;
 use crate::view::names;
 
@@ -14,13 +14,21 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
     }
     scene.has_voters = true;
     let lang = words.lang;
+    let ballot = |id: NodeId| (words.run.inspect(id).epoch, words.run.card(id).voted_for);
     for node in &frame.nodes {
-        let epoch = words.run.inspect(node.id).epoch;
-        let candidate = words.run.card(node.id).voted_for.and_then(|id| scene.actors.get(id.index()));
+        let (epoch, voted_for) = ballot(node.id);
+        let candidate = voted_for.and_then(|id| scene.actors.get(id.index()));
         let vote = match candidate {
             Some(candidate) => {
                 let is_rival = candidate.is_rival && frame.nodes[candidate.id.index()].epoch == epoch;
                 let hue = if is_rival { candidate.hue } else { words.hue(epoch) };
+                // A vote has the color of the band that shows the same votes, if there is one.
+                let band = scene.quorums.shown.iter().rfind(|band| {
+                    band.slot.is_none()
+                        && band.members.contains(candidate.id)
+                        && band.members.iter().all(|member| ballot(member) == (epoch, voted_for))
+                });
+                let hue = band.map_or(hue, |band| band.hue);
                 Tag::new(said!(lang, "vote: {name}", name = candidate.name), hue, Fill::Pale)
             }
             None => Tag::new(said!(lang, "no vote"), 0, Fill::Dashed),

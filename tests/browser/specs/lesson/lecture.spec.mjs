@@ -24,6 +24,22 @@ for (const [width, height, least] of [[1366, 660, 16], [1024, 768, 16], [1920, 1
   });
 }
 
+test("a clicker returns to the last step of the previous story", async ({ page }) => {
+  await page.goto("./#scenario=raft/first-election&open=present");
+  await traceOf(page);
+  const steps = await page.locator(".watch-steps i").count();
+  for (let step = 1; step <= steps; step += 1) {
+    await expect(page.locator(".watch-steps .on")).toHaveCount(step);
+    await page.keyboard.press("PageDown");
+  }
+  await expect(page).toHaveTitle(TITLES[1]);
+  for (const step of [steps, steps - 1]) {
+    await page.keyboard.press("PageUp");
+    await expect(page).toHaveTitle(TITLES[0]);
+    await expect(page.locator(".watch-steps .on")).toHaveCount(step);
+  }
+});
+
 test("Present mode shows terms and votes in a run without a story", async ({ page }) => {
   await page.goto("./#scenario=raft/hand-over&t=0&open=present");
   await expect(node(page, "S2")).toHaveAccessibleName(/no vote$/);
