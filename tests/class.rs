@@ -369,7 +369,7 @@ fn an_exercise_is_graded_by_its_test() {
     let (failure, _) = from_link(link).expect("a link").expect("a scenario");
     assert!(failure.title.en.starts_with("Test failed") && failure.script() == Some(wrong));
     assert_eq!(failure.handout.map(|handout| handout.student).as_deref(), Some("Bob"));
-    assert!(grades.people[0].failed_check.is_none() && grades.people[1].failed_check.is_some());
+    assert!(grades.people[0].failed_checks.is_empty() && !grades.people[1].failed_checks.is_empty());
     assert!(grades.csv(Lang::En).contains("lines 1, 2 were graded as one student"));
     assert!(grades.csv(Lang::En).contains(",test,points of 1,"));
 }

@@ -231,14 +231,21 @@ fn links_that_are_graded_as_one_student_are_reported() {
 }
 
 #[test]
-fn a_failed_script_is_graded_with_the_name_of_the_check() {
-    let (list, check) = ("Ann,#scenario=script/register\n", "Every type of request receives a reply");
+fn a_failed_script_is_graded_with_the_names_of_the_failed_checks() {
+    let list = "Ann,#scenario=script/register\n";
+    let checks = [
+        "Every type of request receives a reply",
+        "A write survives a crash",
+        "Compare-and-set checks the current value",
+        "Search with random faults and timings",
+    ];
+    let (summary, all) = (format!("“{}” and 1 more", checks[..3].join("”, “")), checks.join("; "));
     let grade =
         |format: &[&str]| with_file(&[&["grade", "script/register"], format].concat(), "code.csv", list);
-    assert_eq!(grade(&[]), (0, format!("· Ann: failed “{check}”\n"), String::new()));
-    assert_eq!(grade(&["--csv"]), (0, "\"Ann\",0\n".to_owned(), format!("quorate: Ann: failed “{check}”\n")));
+    assert_eq!(grade(&[]), (0, format!("· Ann: failed {summary}\n"), String::new()));
+    assert_eq!(grade(&["--csv"]), (0, "\"Ann\",0\n".to_owned(), format!("quorate: Ann: failed {summary}\n")));
     let table = grade(&["--table"]).1;
-    assert!(table.ends_with(&format!(",problems,failed check\nAnn,,,0,0,,,{check}\n")), "{table}");
+    assert!(table.ends_with(&format!(",problems,failed checks\nAnn,,,0,0,,,\"{all}\"\n")), "{table}");
 }
 
 #[test]

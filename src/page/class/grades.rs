@@ -258,7 +258,7 @@ fn row(grades: &Grades, person: &Person, lang: Lang) -> Html {
         };
         let (class, mark, text) = if *is_reached { ("good", "✓", reached) } else { ("bad", "✗", missed) };
         let name = say(text, lang, &[("name", &person.name), ("n", &(goal + 1).to_string())]);
-        let check = person.failed_check.as_ref().map(|check| html! { <small>{ check.get(lang) }</small> });
+        let check = person.failure_summary(lang).map(|checks| html! { <small>{ checks }</small> });
         html! { <td><a {class} href={link.clone()} target="_blank" aria-label={name.clone()} title={name}>{ mark }</a>{ check }</td> }
     };
     let answer = |((_, question), answer): ((usize, &Question), &Option<usize>)| {

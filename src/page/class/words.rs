@@ -31,7 +31,7 @@ crate::words::words! {
     REACHED: "reached";
     UNREACHED: "not reached";
     PASSED: "passed";
-    NOT_PASSED: "not passed yet";
+    NOT_PASSED: "untested or failing";
     YOUR_CODE: "Your code";
     YOUR_LINK: "Your answers";
     YOUR_LINK_HELP: "Submit this link to your teacher. If you make more changes, copy the link again.";

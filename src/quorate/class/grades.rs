@@ -51,8 +51,8 @@ pub struct Person {
     pub answers: Vec<Option<usize>>,
     /// A number, from 1, that all people have whose attempts and answers are identical.
     pub group: Option<usize>,
-    /// For an exercise, the check that their code failed.
-    pub failed_check: Option<Words>,
+    /// For an exercise, the checks that their code failed.
+    pub failed_checks: Vec<Words>,
     /// Whether grading was interrupted before all of their rows were graded.
     pub(crate) is_pending: bool,
 }
@@ -82,6 +82,19 @@ pub struct Problem {
 }
 
 impl Person {
+    /// The first three failed checks and the number of the others; `None` if no check failed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn failure_summary(&self, lang: Lang) -> Option<String> {
+        let names: Vec<String> =
+            self.failed_checks.iter().take(3).map(|check| format!("“{}”", check.get(lang))).collect();
+        let checks = names.join(lang.marks().list);
+        match self.failed_checks.len() - names.len() {
+            0 => (!names.is_empty()).then_some(checks),
+            count => Some(said!(lang, "{checks} and {count} more", checks, count)),
+        }
+    }
+
     /// Whether each goal is reached.
     pub fn reached(&self) -> impl Iterator<Item = bool> {
         self.attempts.iter().map(|attempt| attempt.as_ref().is_some_and(|attempt| attempt.is_reached))
@@ -118,7 +131,7 @@ impl Grades {
         }
         let points = said!(lang, "points of {all}", all = goals + questions);
         heading.extend([points, said!(lang, "identical group"), said!(lang, "problems")]);
-        heading.extend(exercise_set_by(&self.lesson).map(|_| said!(lang, "failed check")));
+        heading.extend(exercise_set_by(&self.lesson).map(|_| said!(lang, "failed checks")));
         let rows = (0..self.people.len()).map(|person| self.row(person, lang));
         let line =
             |row: Vec<String>| row.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n";
@@ -142,8 +155,8 @@ impl Grades {
         problems
             .extend(person.is_pending.then(|| said!(lang, "not graded, because grading was interrupted.")));
         row.extend([number(self.points(person)), number(person.group), problems.join(" ")]);
-        let failed_check = person.failed_check.as_ref().map_or("", |check| check.get(lang));
-        row.extend(exercise_set_by(&self.lesson).map(|_| failed_check.to_owned()));
+        let failed: Vec<&str> = person.failed_checks.iter().map(|check| check.get(lang)).collect();
+        row.extend(exercise_set_by(&self.lesson).map(|_| failed.join(lang.marks().semicolon)));
         row
     }
 }

@@ -33,8 +33,8 @@ pub struct Grading {
     link: String,
     /// The goals that each copy reaches, by its link: many students make the same one. `None` is not decided.
     known: BTreeMap<String, Option<Vec<bool>>>,
-    /// The mark and the failed check for each code that was tested; `None` if its test has not decided.
-    tested: BTreeMap<String, Option<(Attempt, Option<Words>)>>,
+    /// The mark and the failed checks for each code that was tested; `None` if its test has not decided.
+    tested: BTreeMap<String, Option<(Attempt, Vec<Words>)>>,
     /// The questions that each person has answered or had shown, by person and question.
     answered: Vec<(usize, usize)>,
     grades: Grades,
@@ -125,7 +125,7 @@ impl Grading {
     #[doc(hidden)]
     pub fn take_report(&mut self, tested: &Scenario, report: Option<&TestReport>) {
         let attempt = report
-            .and_then(|report| Some((homework::attempt(tested, report)?, homework::failed_check(report))));
+            .and_then(|report| Some((homework::attempt(tested, report)?, homework::failed_checks(report))));
         self.tested.insert(tested.script().unwrap_or_default().to_owned(), attempt);
     }
 
@@ -157,7 +157,7 @@ impl Grading {
     pub(crate) fn stop(mut self) -> Grades {
         for row in &self.rows[self.graded..] {
             if let Some(person) = self.grades.people.get_mut(row.person) {
-                (person.is_pending, person.is_graded, person.failed_check) = (true, false, None);
+                (person.is_pending, person.is_graded, person.failed_checks) = (true, false, Vec::new());
                 person.attempts.fill(None);
                 person.answers.fill(None);
             }
@@ -366,11 +366,11 @@ impl Grading {
         }
         if let Some(code) = code {
             let attempt = self.tested.get(code).cloned().flatten();
-            let (attempt, failed_check) =
+            let (attempt, failed_checks) =
                 attempt.ok_or_else(|| words!("the tests for this code did not finish."))?;
             if attempt.is_reached || person.reached().all(|is_reached| !is_reached) {
                 person.attempts = vec![Some(attempt)];
-                person.failed_check = failed_check;
+                person.failed_checks = failed_checks;
             }
             person.is_graded = true;
             return Ok(());

@@ -31,11 +31,12 @@ pub(super) fn attempt(tested: &Scenario, report: &TestReport) -> Option<Attempt>
     Some(Attempt { is_reached: false, link: to_link(failed.as_ref().unwrap_or(tested), None) })
 }
 
-/// The name of the check that failed, or the cause if the test could not start.
-pub(super) fn failed_check(report: &TestReport) -> Option<Words> {
-    let failure = report.failure.as_ref()?;
-    let check = report.checks.iter().find(|check| check.passed == Some(false));
-    Some(check.map_or(&failure.sentence, |check| &check.name).clone())
+/// The names of the checks that failed, or the cause if the test could not start.
+pub(super) fn failed_checks(report: &TestReport) -> Vec<Words> {
+    let Some(failure) = &report.failure else { return Vec::new() };
+    let failed = report.checks.iter().filter(|check| check.passed == Some(false));
+    let names: Vec<Words> = failed.map(|check| check.name.clone()).collect();
+    if names.is_empty() { vec![failure.sentence.clone()] } else { names }
 }
 
 /// Adds the author's name to the link to the code, so that the playground does not save it as the teacher's draft.

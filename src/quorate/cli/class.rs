@@ -196,8 +196,8 @@ fn print_goals(people: &[Person], format: Format, lang: Lang, out: &mut impl Wri
             )
         });
         let label = signed.as_deref().unwrap_or(&who);
-        let remark = match &person.failed_check {
-            Some(check) => Some(said!(lang, "{who}: failed “{check}”", who = label, check = check.get(lang))),
+        let remark = match person.failure_summary(lang) {
+            Some(checks) => Some(said!(lang, "{who}: failed {checks}", who = label, checks)),
             None if person.is_pending => Some(said!(lang, "{who}: not graded (interrupted)", who = label)),
             None => signed,
         };

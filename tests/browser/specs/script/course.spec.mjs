@@ -226,7 +226,7 @@ test("an exercise is given to a class, handed in, and graded by its test", { tag
   await expect(button(ann, "Show the solution").or(exercises(ann))).toHaveCount(0);
   await button(ann, "Test").click();
   await expect(ann).toHaveTitle(/^Test failed/);
-  const wrong = await handIn("not passed yet");
+  const wrong = await handIn("untested or failing");
   await write(ann, right.replace("// exercise: register", ""));
   await button(ann, "Test").click();
   await expect(ann.getByText("Restore the line “// exercise: register”")).toBeVisible();
