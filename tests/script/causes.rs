@@ -1,7 +1,7 @@
 //! A failure names the step that went wrong, the rule that it breaks and the line of the script.
 
 use super::node::finished;
-use quorate::course::{EXERCISES, Test};
+use quorate::course::{EXERCISES, Failure, Test};
 use quorate::model::Lang;
 use quorate::scenario::{Scenario, from_json};
 use quorate::tell::{Tale, wrong_line};
@@ -129,6 +129,43 @@ fn a_missed_deadline_names_the_step_that_prevents_progress() {
     }
 }
 
+fn failure_of(source: &str) -> Failure {
+    let mut test = Test::sample(&Scenario::of_script(source).expect("a script"), 0, 0);
+    while test.advance() {}
+    test.report().failure.expect("a failure")
+}
+
+#[test]
+fn a_refusal_in_an_unknown_form_is_not_reported_as_a_vote() {
+    let elections = ["voted: granted }", "granted: +granted }", "answer: granted ? 'yes' : 'no' }"]
+        .map(|field| mutant("election", " && body.granted", "").replace("granted }", field));
+    let vote = mutant("weighted-vote", "body.granted && body.value === node.state.value", "node.state.votes")
+        .replace("granted: vote(node, body.value)", "choice: (node.disk.vote ??= body.value)");
+    for source in elections.into_iter().chain([vote]) {
+        let why = failure_of(&source).sentence.en;
+        assert!(!why.contains(" votes for ") && !why.contains(" supports "), "{why}");
+    }
+}
+
+#[test]
+fn a_second_vote_is_recognised_without_a_boolean_field() {
+    let source = mutant("election", "disk.votedFor = from;", "")
+        .replace("granted }", "answer: granted ? 'yes' : 'no' }")
+        .replace("body.granted", "body.answer === 'yes'");
+    let why = failure_of(&source).sentence.en;
+    assert!(why.contains("although it voted for"), "{why}");
+}
+
+#[test]
+fn a_run_that_ends_at_a_wrong_reply_misses_no_deadline() {
+    let source = mutant("weighted-vote", "node.state.id, {}", "node.state.id, { refused: true }");
+    let failed = from_json(&failure_of(&source).document).expect("a document");
+    let told = narration(&failed, Lang::En);
+    assert!(told.lines().last().is_some_and(|last| last.contains("rejected the write")), "{told}");
+    let told = narration(&failed.with_script(&solution("weighted-vote")).expect("a scenario"), Lang::En);
+    assert!(!told.contains("Expected:") && !told.contains("Rule:"), "{told}");
+}
+
 /// Tests a mutant. The failure starts with the fact, the narrator repeats it, and its line contains this code.
 fn assert_explained([id, old, new, fact, line]: [&str; 5]) {
     let source = mutant(id, old, new);
@@ -149,6 +186,7 @@ fn a_failed_test_starts_with_the_wrong_step() {
         ["register", "values[op.key] !== op.from", "false", "success instead of a rejection", "node.reply"],
         ["register", "node.reply(id, { value: values[op.key] ?? null });", "", "never replies", ""],
         ["weighted-vote", "vote ??= value", "vote = value", "although it voted for", ""],
+        ["election", "body.term > disk.term", "body.term >= disk.term", "steps down in term", ""],
         ["election", " && body.granted", "", "with votes only from", "node.isQuorum"],
     ]
     .into_iter()

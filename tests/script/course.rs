@@ -301,6 +301,46 @@ fn a_second_vote_is_found_in_every_design() {
     }
 }
 
+#[test]
+fn a_bare_quorum_with_unequal_logs_must_elect_a_leader() {
+    assert_caught(
+        &exercise("log").solution(Lang::En),
+        &[],
+        "needs term and length",
+        "even if that log is shorter",
+    );
+}
+
+#[test]
+fn a_second_vote_is_found_in_a_node_that_polls() {
+    assert_caught(
+        &exercise("election").solution(Lang::En),
+        &["polls"],
+        "forgets its vote in a crash",
+        "election-safety",
+    );
+}
+
+#[test]
+fn a_large_backlog_excuses_a_limit_but_not_an_exception() {
+    let with = |code: &str| {
+        let new = format!("if (log.length - prev > 100) {code}; const entries =");
+        sampled(&changed(&exercise("log").solution(Lang::En), &[["const entries =", new.as_str()]]), 0, 0)
+    };
+    assert!(with("log.slise()").is_some_and(|why| why.contains("TypeError")));
+    assert_eq!(with("for (;;)"), None);
+}
+
+#[test]
+fn an_acknowledgement_requires_a_decision() {
+    let early = [[
+        "votes.push(voter);",
+        "if (votes.push(voter) === 3 && !node.isQuorum(votes)) node.reply(node.state.id, {});",
+    ]];
+    let why = sampled(&changed(&exercise("weighted-vote").solution(Lang::En), &early), 0, 0);
+    assert!(why.as_ref().is_some_and(|why| why.contains("no node reported a decision")), "{why:?}");
+}
+
 fn paxos() -> Scenario {
     Scenario::of_script(include_str!("other-paxos.js")).expect("a scenario")
 }
@@ -322,6 +362,10 @@ fn replies_must_match_the_decision() {
 #[ignore = "slow: runs with `cargo xtask test --full`"]
 fn a_flood_is_shown_only_if_nothing_else_fails() {
     assert_caught(&paxos(), &[], "floods", "too many messages");
+}
+
+#[test]
+fn a_flood_does_not_hide_a_violation() {
     assert_caught(&paxos(), &["floods"], "counts an old promise", "agreement");
 }
 

@@ -126,7 +126,7 @@ impl Live {
                 Told {
                     event: telling.stop.event,
                     shown: telling.show,
-                    is_blamed: telling.stop.said.beat().is_none() && !telling.show.is_empty(),
+                    is_blamed: telling.stop.blames(telling.show),
                     message: telling.stop.message(session.focused().scenario(), session.frame()),
                     violation: if let Said::Broken(place) = telling.stop.said { Some(place) } else { None },
                     view: staging.map(|staging| staging.view).unwrap_or_default(),

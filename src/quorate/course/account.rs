@@ -1,8 +1,6 @@
 //! What happened in a failed run, in words that need no knowledge of the trace's notation.
 
-use crate::model::{
-    Arg, ClientId, Deed, Inspection, Literals, NodeId, Op, Outcome, Time, Violation, Witness, said,
-};
+use crate::model::{Arg, ClientId, Deed, Inspection, Literals, NodeId, Time, Violation, Witness, said};
 use crate::scenario::{Claim, Scenario, What, Words, words};
 use crate::sim::{Cluster, FaultKind};
 use crate::verdict::{Request, RequestOutcome, RunSummary};
@@ -68,32 +66,6 @@ fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
 /// A request and its answer. `is_later`: whether it began after all that was told before it.
 fn request(deed: &Deed, is_later: bool) -> Words {
     Words::each(|lang| said!(lang, "{deed}.", deed = deed.told(Literals::NONE, is_later, lang)))
-}
-
-/// The first read or write that was refused where answers are required, and when. To refuse all would be linearizable,
-/// and count as answers.
-#[doc(hidden)]
-#[must_use]
-pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
-    if !scenario.claims.iter().any(|claim| matches!(claim.what, What::Answered { .. })) {
-        return None;
-    }
-    run.history().operations().iter().find_map(|operation| {
-        let ((at, node, outcome), op) = (operation.returned?, operation.command.op);
-        let is_wrong =
-            matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
-        is_wrong.then(|| {
-            let task = Words::each(|lang| op.task(Literals::NONE, lang));
-            (
-                words!(
-                    "{node} rejected a request to {task}, but only a compare-and-set may be rejected.",
-                    node,
-                    task
-                ),
-                at,
-            )
-        })
-    })
 }
 
 /// Where and when something happened that a claim forbids.

@@ -15,15 +15,14 @@ crate::model::translations!(crate::course);
 
 mod account;
 mod phases;
-mod replies;
 mod report;
 mod suite;
 mod test;
 mod trial;
 
+pub use crate::diagnosis::replies::{wrong_refusal, wrong_reply};
 pub use crate::scenario::exercises::{EXERCISES, Exercise, exercise_of};
-pub use account::{account, wrong_refusal};
-pub use replies::wrong_reply;
+pub use account::account;
 pub use report::{Check, Failure, TestReport};
 pub use test::Test;
 

@@ -1,7 +1,7 @@
 //! The progress and the result of a test.
 
+use super::account;
 use super::trial::SLICE;
-use super::{account, wrong_reply};
 use crate::diagnosis::Diagnosis;
 use crate::model::{Span, Time, Violation};
 use crate::scenario::{
@@ -86,6 +86,12 @@ impl Failure {
     pub(super) fn of_check(scenario: &Scenario, sentence: Words, at: Time) -> Self {
         let mut told = told(scenario, &failed(&scenario.title), &sentence, at);
         told.claims.extend(scenario.claims.iter().filter(|claim| claim.from <= at));
+        // Ending the run early must not bring a deadline forward.
+        if told.duration < scenario.duration {
+            for claim in told.claims.iter_mut().filter(|claim| claim.at_least > 0) {
+                claim.by.get_or_insert(Time(scenario.duration.0));
+            }
+        }
         Self {
             sentence,
             document: to_json(&told),
@@ -106,16 +112,18 @@ impl Failure {
                 return None;
             }
         }
-        // A wrong reply explains itself.
-        if run.violations().is_empty() && (self.property.is_some() || wrong_reply(&scenario, &*run).is_some())
-        {
+        if run.violations().is_empty() && self.property.is_some() {
             return None;
         }
         let found = Diagnosis::of(&scenario, &*run)?;
+        let result = match self.property {
+            Some(_) => words!("Result: {result}", result = self.sentence),
+            None => words!("Failed check: {result}", result = self.sentence),
+        };
         self.sentence = account::joined(&[
             words!("At {ms} ms, {fact}", ms = found.at.0 / 1_000, fact = found.fact),
-            Words::each(|lang| found.explanation(lang)),
-            words!("Result: {result}", result = self.sentence),
+            short(&Words::each(|lang| found.explanation(lang)), TEXT_MAX / 2),
+            result,
         ]);
         scenario.text = short(&self.sentence, TEXT_MAX);
         (self.document, self.line) = (to_json(&scenario), found.line);

@@ -94,7 +94,7 @@ pub(super) struct Requirement {
     pub ends_with: Option<Ending>,
     /// The schedule of which the scenario is the known part.
     pub phases: Option<Phases>,
-    /// The number of writes that pile up. No task requires a solution to handle so many within the limits of a run.
+    /// The number of writes that pile up.
     pub backlog: Option<u32>,
     has_jumps: bool,
 }

@@ -15,8 +15,9 @@ const SCHEDULES_AFTER: u32 = 48;
 const TRIES_MAX: u32 = 150;
 /// The most bytes that nodes send in all of these tries together. Only a run with a large backlog reaches this limit.
 const TRIED_BYTES_MAX: u64 = 12 << 20;
-/// The most events in a run once another run has been flooded.
-const EVENTS_AFTER_FLOOD: u32 = 1_000;
+/// The most events in a run once another run has been flooded: a fixed number, and a rate that allows for polling.
+const EVENTS_AFTER_FLOOD: u64 = 1_000;
+const EVENTS_PER_MS: u64 = 2;
 /// A missed deadline may be bad luck, such as several split votes in a row. Its check is then run with other seeds, until
 /// it has passed or failed this many times.
 const RUNS_TO_DECIDE: u64 = 3;
@@ -123,7 +124,8 @@ impl Test {
                 // The search has no use for a run that is longer than its shortest violation.
                 let shortest = self.shortest.as_ref().filter(|_| *place == self.suite.checks.len());
                 let is_useless = shortest.is_some_and(|found| trial.events() > found.violation.event)
-                    || self.flood.is_some() && trial.events() > EVENTS_AFTER_FLOOD;
+                    || self.flood.is_some()
+                        && u64::from(trial.events()) > EVENTS_AFTER_FLOOD + EVENTS_PER_MS * trial.ms();
                 let verdict = verdict.or(is_useless.then_some(Verdict::Abandoned));
                 if let (place, Some(verdict)) = (*place, verdict) {
                     self.stage = match self.over_seeds(place, verdict) {

@@ -1,7 +1,7 @@
 //! One run of a test, and its verdict.
 
 use super::suite::{Ending, Requirement};
-use super::{Failure, account, wrong_reply};
+use super::{Failure, account, wrong_refusal, wrong_reply};
 use crate::model::Time;
 use crate::scenario::{Census, Kept, What, words};
 use crate::search::Found;
@@ -11,7 +11,9 @@ use crate::sim::{Cluster, Kind, Progress};
 pub(super) const SLICE: u32 = 1_024;
 /// The most events in a run of an exercise.
 const EVENTS_MAX: u32 = 20_000;
-/// The most bytes that nodes send in a run with a backlog.
+/// The largest backlog that a solution must handle within the limits on size and work.
+const BACKLOG_REQUIRED: u32 = 36;
+/// The most bytes that nodes send in a run with a larger backlog.
 const BACKLOG_BYTES_MAX: u64 = 32 << 20;
 /// The most steps of a script in a whole test.
 pub(super) const STEPS_MAX: u64 = 1_000_000_000;
@@ -46,6 +48,11 @@ impl Trial {
         self.run.trace().events()
     }
 
+    /// The simulated time so far, in ms.
+    pub fn ms(&self) -> u64 {
+        self.run.computed().0 / 1_000
+    }
+
     /// The total size of the messages so far, in bytes.
     pub fn bytes(&self) -> u64 {
         self.run.trace().bulk()
@@ -55,11 +62,10 @@ impl Trial {
     pub fn advance(&mut self) -> Option<Verdict> {
         let seen = self.run.trace().records().len();
         let progress = self.run.advance(SLICE);
-        let has_backlog = self.required.backlog.is_some();
+        let may_exceed_limits = self.required.backlog > Some(BACKLOG_REQUIRED);
         if let Some(violation) = self.run.violations().first().cloned() {
             if crate::script::defect(&*self.run).is_some_and(|(_, defect)| *defect == violation) {
-                // A backlog can exceed the size of a message, or the work of a step.
-                if has_backlog && !crate::script::is_undecided(&violation.witness) {
+                if may_exceed_limits && crate::script::exceeds_limit(&violation.witness) {
                     return Some(Verdict::Abandoned);
                 }
                 return Some(Verdict::Fatal(Failure::of_violation(&self.required.scenario, &violation)));
@@ -83,7 +89,7 @@ impl Trial {
             return Some(self.judge());
         }
         let is_flooded = progress == Progress::TooLong || self.is_exercise && self.events() > EVENTS_MAX;
-        if has_backlog && (is_flooded || self.bytes() > BACKLOG_BYTES_MAX) {
+        if may_exceed_limits && (is_flooded || self.bytes() > BACKLOG_BYTES_MAX) {
             return Some(Verdict::Abandoned);
         }
         is_flooded.then(|| Verdict::Flooded(self.flood()))
@@ -98,7 +104,16 @@ impl Trial {
     /// The verdict on a finished run without a violation.
     fn judge(&mut self) -> Verdict {
         match self.required.ends_with {
-            Some(Ending::OneLeader) => return self.count_leaders(),
+            Some(Ending::OneLeader) => {
+                if let late @ Verdict::Late(_) = self.count_leaders() {
+                    return late;
+                }
+                // The other claims, and the text, are about the election.
+                let scenario = &mut self.required.scenario;
+                scenario.claims.retain(|claim| matches!(claim.what, What::Answered { .. }));
+                scenario.text = words!("A connected quorum that has a leader must serve clients.");
+                return self.false_claim().unwrap_or(Verdict::Passed);
+            }
             Some(Ending::AllCommitted) => self.claim_all_commits(),
             None => {}
         }
@@ -160,8 +175,7 @@ impl Trial {
     }
 
     fn refusal(&self) -> Option<Verdict> {
-        let (why, at) =
-            account::wrong_refusal(&self.required.scenario, &*self.run).filter(|_| self.is_exercise)?;
+        let (why, at) = wrong_refusal(&self.required.scenario, &*self.run).filter(|_| self.is_exercise)?;
         // The failure ends here, and must still say that answers are required.
         let mut scenario = self.required.scenario.clone();
         let claim = scenario.claims.iter_mut().find(|claim| matches!(claim.what, What::Answered { .. }))?;

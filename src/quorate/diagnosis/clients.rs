@@ -63,6 +63,15 @@ fn has_own_commit(step: &Step) -> bool {
     step.after.log.term(step.after.commit).is_some_and(|term| term.0 == step.after.term)
 }
 
+/// Whether a write is committed twice, and that can explain the wrong reply. A solution may detect duplicates.
+fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
+    let wrong = violating(history);
+    let reply = history.all().flat_map(|it| &it.replies).rfind(|it| Some(it.request) == wrong);
+    let last = history.all().map(|it| &it.after).max_by_key(|it| it.commit);
+    reply.is_some_and(|it| !matches!(it.outcome, Outcome::Value(value) if value != op.value()))
+        && last.is_some_and(|it| operations(&it.log, it.commit).filter(|it| *it == op).count() > 1)
+}
+
 /// A reply or a redirect for a request whose entry is not committed.
 pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     if history.violation.is_some() && violating(history).is_none() {
@@ -72,7 +81,9 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<F
         let index = appended(arrival)?;
         let (node, task, commit) = (step.node, task(op), step.after.commit);
         let finding = if matches!(reply.outcome, Outcome::Redirect(_)) {
-            history.all().find(|it| !is_read(op) && is_committed(arrival, index, it))?;
+            if is_read(op) || !is_applied_twice(history, op) {
+                return None;
+            }
             let fact = words!(
                 "{node} redirects the request to {task}, although it appended that request as entry \
                  {index} at {ms} ms.",
@@ -85,7 +96,7 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<F
                 "A node must not redirect a write that it has logged. The entry can still be \
                  committed, so the client’s retry would apply the write twice."
             );
-            Finding::new(step, fact, rule)
+            return Some(Finding::new(step, fact, rule).line(reply.line));
         } else if (Index(1).through(commit)).any(|it| {
             step.after.log.get(it).map(|it| it.command) == arrival.after.log.get(index).map(|it| it.command)
         }) {

@@ -6,6 +6,8 @@ use crate::scenario::{Words, words};
 use crate::script::QUORUM;
 use crate::script::replay::{Input, Sent, Step};
 use crate::sim::Cluster;
+use serde_json::{Value, json};
+use std::cell::Cell;
 
 /// The time in ms after which a node should have acted. It may wait for its next tick or heartbeat.
 pub(super) const GRACE_MS: u64 = 120;
@@ -19,6 +21,10 @@ pub(super) struct History<'a> {
     pub campaigns: Vec<&'a Step>,
     /// The steps in which a node becomes the leader or decides.
     pub wins: Vec<&'a Step>,
+    /// The [form](Self::form) of a response that is known to grant a request.
+    granting: Option<Value>,
+    /// The number of steps that queries may still visit.
+    budget: &'a Cell<u32>,
 }
 
 impl Sent {
@@ -27,7 +33,7 @@ impl Sent {
         self.body.as_object()?.iter().find_map(|(name, value)| {
             let (value, name) = (value.as_bool()?, name.to_ascii_lowercase());
             let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-            let is_yes = name == "ok" || has(&["grant", "succe", "accept", "agree", "yes"]);
+            let is_yes = name == "ok" || name == "vote" || has(&["grant", "succe", "accept", "agree", "yes"]);
             (is_yes || has(&["reject", "refus", "denied"])).then_some(value == is_yes)
         })
     }
@@ -64,27 +70,45 @@ impl Step {
 }
 
 impl<'a> History<'a> {
-    pub fn new(steps: &'a [Step], run: &'a dyn Cluster, exercise: Option<&'static str>) -> Self {
+    pub fn new(
+        steps: &'a [Step],
+        run: &'a dyn Cluster,
+        exercise: Option<&'static str>,
+        budget: &'a Cell<u32>,
+    ) -> Self {
         let known =
             |step: &Step| step.message().map_or(0, |it| steps[it.step].after.term).max(step.before.term);
         let all = || steps.iter().filter(|step| !step.is_start());
-        Self {
+        let history = Self {
             steps,
+            budget,
+            granting: None,
             run,
             violation: run.violations().first(),
             exercise,
             campaigns: all().filter(|step| !step.is_lost && step.after.term > known(step)).collect(),
             wins: all().filter(|step| step.takes_lead() || step.decides()).collect(),
-        }
+        };
+        Self { granting: history.granting_form(), ..history }
+    }
+
+    /// Whether all queries so far were complete. If not, their results must be discarded.
+    pub const fn has_budget(&self) -> bool {
+        self.budget.get() > 0
+    }
+
+    fn visit(&self, steps: &'a [Step]) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+        let (budget, steps) = (self.budget, if self.has_budget() { steps } else { &[] });
+        steps.iter().inspect(move |_| budget.set(budget.get().saturating_sub(1)))
     }
 
     pub fn all(&self) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
-        self.steps.iter().filter(|step| !step.is_lost)
+        self.visit(self.steps).filter(|step| !step.is_lost)
     }
 
     /// The steps of all nodes before this one, the latest first.
     pub fn before(&self, step: &Step) -> impl Iterator<Item = &'a Step> + use<'a> {
-        self.steps[..step.index].iter().rev().filter(|step| !step.is_lost)
+        self.visit(&self.steps[..step.index]).rev().filter(|step| !step.is_lost)
     }
 
     /// The earlier steps of the same node, the latest first.
@@ -94,7 +118,7 @@ impl<'a> History<'a> {
 
     /// This step and the later steps of the same node.
     pub fn onward(&self, step: &'a Step) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
-        self.steps[step.index..].iter().filter(move |it| it.node == step.node)
+        self.visit(&self.steps[step.index..]).filter(move |it| it.node == step.node)
     }
 
     /// The steps of a node from `first` to `last`, inclusive.
@@ -137,12 +161,48 @@ impl<'a> History<'a> {
         peer.message().zip(self.sender(peer).filter(|own| own.node == step.node))
     }
 
-    /// The response of a step, if it says yes. Without a Boolean field, it must be of a type that has completed a quorum.
+    /// A step's response, with placeholders for the two nodes' names and for fields that repeat the request.
+    /// Returns `None` if a field is false or null, which may be a refusal.
+    fn form(&self, step: &'a Step) -> Option<Value> {
+        let (request, response) = (step.message()?.body.as_object()?, self.response(step)?);
+        let names = [step.node, response.to].map(|node| node.to_string());
+        let fields = response.body.as_object()?.iter().map(|(name, value)| {
+            let node = names.iter().position(|node| value == node).map(|place| json!([place]));
+            let repeated =
+                request.iter().find(|(field, it)| *it == value && (*field == name || it.is_string()));
+            let form = node.or(repeated.map(|(field, _)| json!([field]))).unwrap_or_else(|| value.clone());
+            (!matches!(value, Value::Null | Value::Bool(false))).then(|| (name.clone(), form))
+        });
+        fields.collect::<Option<_>>().map(Value::Object)
+    }
+
+    /// The form of the response that completed the first quorum. A faulty node may count refusals, so the first voter
+    /// that had no reason to refuse must have responded in the same way.
+    fn granting_form(&self) -> Option<Value> {
+        let voter = self.sender(self.wins.first()?)?;
+        let request = voter.message()?;
+        let first = self.all().find(|step| {
+            step.message().is_some_and(|it| it.has_type_of(request))
+                && self.earlier(step).flat_map(|it| &it.sent).all(|it| !it.has_type_of(request))
+        })?;
+        self.form(voter).filter(|form| self.form(first).as_ref() == Some(form))
+    }
+
+    /// The response of a step, if it is known to say yes.
     pub fn grant(&self, step: &'a Step) -> Option<&'a Sent> {
-        let has_won = |sent: &Sent| {
-            self.wins.first().and_then(|win| win.message()).is_some_and(|it| it.has_type_of(sent))
-        };
-        self.response(step).filter(|sent| sent.verdict().unwrap_or_else(|| has_won(sent)))
+        let is_granting = || self.granting.is_some() && self.form(step) == self.granting;
+        self.response(step).filter(|sent| sent.verdict().unwrap_or_else(is_granting))
+    }
+
+    /// Whether a step says no to a request, or the node does not respond even on a later tick.
+    pub fn refuses(&self, step: &'a Step) -> bool {
+        if let Some(response) = self.response(step) {
+            return response.verdict() == Some(false);
+        }
+        let Some((request, sender)) = step.message().zip(self.sender(step)) else { return false };
+        let soon = self.onward(step).take_while(|it| ms(it) <= ms(step) + GRACE_MS);
+        self.has_time(step)
+            && soon.flat_map(|it| &it.sent).all(|it| it.to != sender.node || it.has_type_of(request))
     }
 
     /// The latest election that a step's node has started in its current term.

@@ -266,11 +266,7 @@ pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Optio
         "Followers must learn the commit index from the leader’s messages, including those \
          without entries."
     );
-    Some(
-        Finding::new(step, fact, rule)
-            .detail(history.trigger(step))
-            .line(history.response(step).map(|it| it.line)),
-    )
+    Some(Finding::new(step, fact, rule).detail(history.trigger(step)))
 }
 
 /// A follower keeps receiving messages from its leader, but its log does not catch up, or it never acknowledges them.

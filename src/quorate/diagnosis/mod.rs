@@ -2,7 +2,7 @@
 //!
 //! A violation is often detected long after the mistake, and at another node. This module replays the run and checks
 //! each step against the rules of the exercises. The checks use the state that nodes show, and which message caused which
-//! step, so messages may have any names. They only explain a failure, and never decide whether a test fails.
+//! step, so messages may have any names. They only explain a failure. Only `replies` can make a test fail.
 
 crate::model::translations!(crate::diagnosis);
 
@@ -12,15 +12,17 @@ mod finding;
 mod history;
 mod logs;
 mod proposals;
+pub(crate) mod replies;
 mod stalls;
 
-use crate::model::{Lang, NodeId, Outcome, Text, Time, said};
+use crate::model::{Lang, NodeId, Text, Time, said};
 use crate::scenario::exercises::exercise_of;
-use crate::scenario::{Scenario, Words};
+use crate::scenario::{Census, Claim, Scenario, What, Words};
 use crate::script::replay::{EVENTS_MAX, Replay, Step};
 use crate::sim::{Cluster, FaultKind};
 use finding::Finding;
 use history::History;
+use std::cell::Cell;
 
 type Check = for<'a> fn(&History<'a>, &'a Step) -> Option<Finding<'a>>;
 
@@ -44,7 +46,6 @@ const SAFETY: &[Check] = &[
 
 /// Checks for steps that prevent progress, with the most specific first.
 const PROGRESS: &[Check] = &[
-    clients::logged_read,
     stalls::ignored_term,
     stalls::needless_step_down,
     stalls::uncounted_votes,
@@ -61,6 +62,13 @@ const PROGRESS: &[Check] = &[
     proposals::no_retry,
     stalls::no_leader,
 ];
+
+/// Checks for steps that cause an unnecessary election.
+const STABILITY: &[Check] =
+    &[stalls::ignored_term, stalls::needless_step_down, stalls::no_timer, stalls::needless_election];
+
+/// The most steps that all checks together may visit. Checks nest their scans, and are not split into time slices.
+const VISITS_MAX: u32 = 20_000_000;
 
 /// The step that went wrong.
 #[derive(Clone, Debug)]
@@ -91,10 +99,17 @@ impl Diagnosis {
         if is_defect || loses_disk || violation.map_or(exercise.is_none(), |it| it.event > EVENTS_MAX) {
             return None;
         }
+        if violation.is_none() && replies::forbidden_reply(scenario, run).is_some() {
+            return None;
+        }
+        let exceeded = unmet_claim(scenario, run)
+            .filter(|claim| claim.exceeded(&Census::of(&[*claim], run), run).is_some());
         let replay =
             Replay::of(&scenario.settings, run, violation.map_or(run.trace().events(), |it| it.event))?;
-        let history = History::new(&replay.steps, run, exercise);
-        let Finding { step, fact, details, rule, line, probe, .. } = find(&history, replay.is_complete)?;
+        let budget = Cell::new(VISITS_MAX);
+        let history = History::new(&replay.steps, run, exercise, &budget);
+        let Finding { step, fact, details, rule, line, probe, .. } =
+            find(&history, exceeded, replay.is_complete)?;
         Some(Self {
             event: step.event,
             at: step.at,
@@ -126,23 +141,36 @@ fn call_start(source: &str, line: u32) -> Option<u32> {
     Some(start as u32 + 1)
 }
 
-fn find<'a>(history: &History<'a>, is_complete: bool) -> Option<Finding<'a>> {
-    let is_violated = history.violation.is_some();
-    // A rejected read or write is a failure that explains itself.
-    if !is_violated && history.all().flat_map(|step| &step.replies).any(|it| it.outcome == Outcome::Refused) {
+/// The first claim that is due and false in a run without a violation. Fixed code need not repeat a claimed violation.
+pub(crate) fn unmet_claim(scenario: &Scenario, run: &dyn Cluster) -> Option<Claim> {
+    if !run.violations().is_empty() || scenario.claims.is_empty() {
         return None;
     }
-    let findings = |check: Check| history.all().filter_map(move |step| check(history, step));
+    let census = Census::of(&scenario.claims, run);
+    scenario.claims.iter().copied().find(|claim| {
+        let is_due = claim.by.is_none_or(|by| by <= run.end()) || claim.exceeded(&census, run).is_some();
+        is_due && !matches!(claim.what, What::Violated(_)) && !claim.is_true(&census, run)
+    })
+}
+
+/// Applies the checks that can explain this kind of failure. `exceeded` is the failed claim, if it forbids something.
+fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -> Option<Finding<'a>> {
+    let flood = (!is_complete && history.violation.is_none()).then(|| stalls::flood(history)).flatten();
+    let steps = || history.all().take_while(|_| history.has_budget());
+    let findings = |check: Check| steps().filter_map(move |step| check(history, step));
+    let first_of = |checks: &[Check]| checks.iter().find_map(|check| findings(*check).next());
     let first =
-        history.all().find_map(|step| SAFETY.iter().find_map(|check| Some((*check, check(history, step)?))));
-    match first {
-        Some((check, first)) if is_violated => {
-            let rule = first.rule;
-            findings(check).find(|it| it.is_decisive && it.rule == rule).or(Some(first))
-        }
-        Some((_, first)) => Some(first),
-        None if is_violated => proposals::second_decision(history),
-        None if is_complete => PROGRESS.iter().find_map(|check| findings(*check).next()),
-        None => stalls::flood(history),
-    }
+        steps().find_map(|step| SAFETY.iter().find_map(|check| Some((*check, check(history, step)?))));
+    let unsafe_step = first.map(|(check, first)| {
+        findings(check).find(|it| it.is_decisive && it.rule == first.rule).unwrap_or(first)
+    });
+    let decisive = |it: &Finding<'_>| it.is_decisive;
+    let found = match exceeded.map(|claim| matches!(claim.what, What::Role { .. })) {
+        _ if history.violation.is_some() => unsafe_step.or_else(|| proposals::second_decision(history)),
+        _ if !is_complete => unsafe_step,
+        Some(true) => unsafe_step.filter(decisive).or_else(|| first_of(STABILITY)),
+        Some(false) => findings(clients::logged_read).next().or(unsafe_step),
+        None => unsafe_step.filter(decisive).or_else(|| first_of(PROGRESS)),
+    };
+    found.filter(|_| history.has_budget()).or(flood)
 }

@@ -143,15 +143,17 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
     let one = *history.wins.first().filter(|_| applies(history))?;
     let other = *history.wins.iter().find(|it| it.after.decided != one.after.decided)?;
     let ((a, ayes), (b, byes)) = (round(history, one)?, round(history, other)?);
-    let node = ayes.and(byes).iter().next()?;
-    let support = |request: &'a Step| match request.node == node {
-        true => Some(request),
+    let support = |node: NodeId, request: &'a Step| match request.node == node {
+        true => (has_round(request.sent.first()?) || vote(history, request).is_some()).then_some(request),
         false => history.all().find(|it| {
             it.node == node
                 && it.message().zip(request.sent_to(node)).is_some_and(|(got, sent)| got.text == sent.text)
+                && history.grant(it).is_some()
         }),
     };
-    let mut both = [(support(a)?, a.sent.first()?), (support(b)?, b.sent.first()?)];
+    let (node, for_a, for_b) =
+        ayes.and(byes).iter().find_map(|node| Some((node, support(node, a)?, support(node, b)?)))?;
+    let mut both = [(for_a, a.sent.first()?), (for_b, b.sent.first()?)];
     both.sort_by_key(|(step, _)| step.index);
     let [(first, old), (step, new)] = both;
     let fact = words!(
@@ -230,7 +232,7 @@ pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Opt
 pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, value, response) = (step.node, requested(history, step)?, history.response(step));
     let has_rival = history.before(step).filter_map(|it| proposal(history, it)).any(|it| it != value);
-    if has_rival || response.is_some_and(|it| it.verdict() != Some(false)) {
+    if has_rival || !history.refuses(step) {
         return None;
     }
     let fact = words!(

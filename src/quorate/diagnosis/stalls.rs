@@ -42,23 +42,26 @@ pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> O
     let (peer, term) = (sender.node, sender.after.term);
     let steps_down = step.before.leads && !step.after.leads
         || step.before.is_candidate && !step.after.is_candidate && !step.after.leads;
-    (steps_down && (term < own || term == own && !sender.after.leads && !step.receives_refusal())).then(
-        || {
-            let fact = words!(
-                "{node} steps down in term {own} after a message from {peer} in term {term}.",
-                node,
-                own,
-                peer,
-                term
-            );
-            let rule = if term < own {
-                OLDER_TERM
-            } else {
-                text!("Only a newer term, or the leader of the current term, makes a node step down.")
-            };
-            Finding::new(step, fact, rule).detail(history.trigger(step))
-        },
-    )
+    // A candidate may give up after refusals, which can have any form.
+    let is_harmless = || match step.before.leads {
+        true => !step.receives_refusal(),
+        false => history.candidate(step).is_some() || history.grant(sender).is_some(),
+    };
+    (steps_down && (term < own || term == own && !sender.after.leads && is_harmless())).then(|| {
+        let fact = words!(
+            "{node} steps down in term {own} after a message from {peer} in term {term}.",
+            node,
+            own,
+            peer,
+            term
+        );
+        let rule = if term < own {
+            OLDER_TERM
+        } else {
+            text!("Only a newer term, or the leader of the current term, makes a node step down.")
+        };
+        Finding::new(step, fact, rule).detail(history.trigger(step))
+    })
 }
 
 pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> Option<Finding<'a>> {
@@ -90,13 +93,9 @@ pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> 
     })
 }
 
-fn refuses<'a>(history: &History<'a>, step: &'a Step) -> bool {
-    history.response(step).is_none_or(|response| response.verdict() == Some(false))
-}
-
 pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let candidate =
-        history.candidate(step).filter(|_| is_after_last_win(history, step) && refuses(history, step))?;
+        history.candidate(step).filter(|_| is_after_last_win(history, step) && history.refuses(step))?;
     let (node, peer, term) = (step.node, candidate.node, candidate.after.term);
     let is_free =
         step.before.term < term && step.after.term == term && rival_vote(history, step, candidate).is_none();
@@ -132,7 +131,7 @@ fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
     history.onward(from).rev().find_map(|step| {
         let candidate = history
             .candidate(step)
-            .filter(|it| it.after.log.last() < step.after.log.last() && refuses(history, step))?;
+            .filter(|it| it.after.log.last() < step.after.log.last() && history.refuses(step))?;
         Some(words!(
             "At {ms} ms, it refuses to vote for {peer}: {logs}",
             ms = ms(step),

@@ -89,7 +89,7 @@ impl Picture {
         sight.view = view;
         sight.shown =
             self.stop(seen).map(|stop| stop.highlighted(seen.scenario, seen.run)).unwrap_or_default();
-        sight.is_blamed = self.stop(seen).is_some_and(|stop| stop.said.beat().is_none());
+        sight.is_blamed = self.stop(seen).is_some_and(|stop| stop.blames(sight.shown));
         sight.message = seen.stop.and_then(|stop| stop.message(seen.scenario, seen.frame));
         stage.set(&sight);
         let words = self.described(seen, &stage.drawing().spoken);

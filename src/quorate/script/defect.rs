@@ -14,6 +14,32 @@ pub(super) const TOO_SLOW: Text = text!(
     "a single step exceeded the wall-clock time limit. This computer may just be slow, so the run is \
      inconclusive."
 );
+pub(super) const RUN_TOO_LARGE: Text =
+    text!("the nodes have sent, stored and printed more than {detail} MB.");
+pub(super) const MESSAGE_TOO_LARGE: Text = text!("a message is larger than {detail} KB.");
+pub(super) const VALUE_TOO_LARGE: Text = text!("the script passed a value larger than {detail} KB.");
+pub(super) const DISK_TOO_LARGE: Text = text!("`node.disk` is larger than {detail} KB.");
+pub(super) const TOO_MANY_CALLS: Text =
+    text!("the script called `node` or `console` more than {detail} times in a single step.");
+const TOO_MANY_STEPS: Text = text!("a single step took too long. Check for an infinite loop.");
+const OUT_OF_MEMORY: Text = text!("the script exceeded the memory limit.");
+const TOO_DEEP: Text = text!("calls or data are nested too deeply. Check for infinite recursion.");
+
+/// Whether a node was stopped by a limit on size or work, as opposed to an error in its code.
+pub(crate) fn exceeds_limit(witness: &Witness) -> bool {
+    [
+        RUN_TOO_LARGE,
+        MESSAGE_TOO_LARGE,
+        VALUE_TOO_LARGE,
+        DISK_TOO_LARGE,
+        TOO_MANY_CALLS,
+        TOO_MANY_STEPS,
+        OUT_OF_MEMORY,
+        TOO_DEEP,
+    ]
+    .into_iter()
+    .any(|cause| witness.arg("cause") == Some(cause.into()))
+}
 
 /// A mistake of a script, or a limit that it has passed.
 #[derive(Debug)]
@@ -56,10 +82,10 @@ impl From<Halt> for Defect {
     fn from(Halt { cause, line }: Halt) -> Self {
         let cause = match cause {
             Cause::Error(error) => return Self::new(Text::same("{detail}"), error).at(line),
-            Cause::Steps => text!("a single step took too long. Check for an infinite loop."),
+            Cause::Steps => TOO_MANY_STEPS,
             Cause::Clock => TOO_SLOW,
-            Cause::Memory => text!("the script exceeded the memory limit."),
-            Cause::Depth => text!("calls or data are nested too deeply. Check for infinite recursion."),
+            Cause::Memory => OUT_OF_MEMORY,
+            Cause::Depth => TOO_DEEP,
             // The journal tries again without freezing, after which this cannot be the cause.
             Cause::Frozen | Cause::NoInterpreter => {
                 text!("the script interpreter is not available here.")

@@ -1,6 +1,6 @@
 //! The steps that the nodes of a run have taken, and the interpreters that can take further ones.
 
-use super::defect::Defect;
+use super::defect::{Defect, RUN_TOO_LARGE};
 use super::node::Timer;
 use super::sandbox::{Cause, Halt, Realm};
 use super::step::{Member, Outcome, State};
@@ -115,10 +115,7 @@ impl Journal {
         }
         // The run only asks now and then whether the journal is full.
         if self.bytes > 2 * BYTES_MAX {
-            return Err(Defect::new(
-                text!("the nodes have sent, stored and printed more than {detail} MB."),
-                BYTES_MAX >> 20,
-            ));
+            return Err(Defect::new(RUN_TOO_LARGE, BYTES_MAX >> 20));
         }
         let (realm, missed) = nearest(&mut self.realms, &self.pages, earlier);
         let answer = self.program.call(realm, &missed, &input.json);

@@ -1,6 +1,6 @@
 //! A script's message: any JSON, of which a few fields decide how it is drawn.
 
-use super::defect::Defect;
+use super::defect::{Defect, MESSAGE_TOO_LARGE};
 use super::wire;
 use crate::model::{Fact, Forgery, Message, Quote, Spec, Tone, Value};
 use serde_json::Value as Json;
@@ -26,7 +26,7 @@ struct Sent {
 impl Body {
     pub(super) fn read(text: &str, line: u32, spec: &Spec) -> Result<Self, Defect> {
         if text.len() > BODY_KB_MAX * 1024 {
-            return Err(Defect::new(text!("a message is larger than {detail} KB."), BODY_KB_MAX));
+            return Err(Defect::new(MESSAGE_TOO_LARGE, BODY_KB_MAX));
         }
         let body = wire::parse(text)?;
         if !body.is_object() {

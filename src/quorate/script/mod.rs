@@ -23,6 +23,7 @@ mod step;
 mod vocabulary;
 mod wire;
 
+pub(crate) use defect::exceeds_limit;
 pub(crate) use lines::line_in;
 pub use lines::{defect, is_undecided, line_of, line_of_message};
 pub(crate) use spec::entry;

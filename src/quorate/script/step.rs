@@ -1,6 +1,6 @@
 //! One step of a node: checks the calls that the driver has listed, and turns them into effects.
 
-use super::defect::Defect;
+use super::defect::{DISK_TOO_LARGE, Defect, TOO_MANY_CALLS, VALUE_TOO_LARGE};
 use super::message::Body;
 use super::node::{Disk, Script, Timer};
 use super::shown::{self, Shown, plain};
@@ -95,9 +95,7 @@ impl Outcome {
             let [name, line, first, second] = [(); 4].map(|()| parts.next().unwrap_or_default());
             let line = line.parse().unwrap_or(0);
             if count == CALLS_MAX {
-                let cause =
-                    text!("the script called `node` or `console` more than {detail} times in a single step.");
-                return Err(Defect::new(cause, CALLS_MAX).at(line));
+                return Err(Defect::new(TOO_MANY_CALLS, CALLS_MAX).at(line));
             }
             self.call(name, line, first, second).map_err(|defect| defect.at(line))?;
         }
@@ -125,10 +123,7 @@ impl Outcome {
                 self.persist(&json)?;
             }
             _ if is_large => {
-                return Err(Defect::new(
-                    text!("the script passed a value larger than {detail} KB."),
-                    VALUE_KB_MAX,
-                ));
+                return Err(Defect::new(VALUE_TOO_LARGE, VALUE_KB_MAX));
             }
             "log" if first == "null" => self.state.log = None,
             "log" => {
@@ -163,7 +158,7 @@ impl Outcome {
     /// Writes the disk, if it has changed: the driver cannot tell an entry from an equal one that has replaced it.
     fn persist(&mut self, json: &str) -> Result<(), Defect> {
         if json.len() > VALUE_KB_MAX * 1024 {
-            return Err(Defect::new(text!("`node.disk` is larger than {detail} KB."), VALUE_KB_MAX));
+            return Err(Defect::new(DISK_TOO_LARGE, VALUE_KB_MAX));
         }
         if *self.state.disk.0 != *json {
             self.state.disk = Disk(json.into());

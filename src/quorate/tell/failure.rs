@@ -1,10 +1,11 @@
 //! Narrates the step that went wrong in a script's run, and the claim that the run did not meet.
 
 use super::{Said, Stop};
-use crate::diagnosis::Diagnosis;
+use crate::diagnosis::replies::forbidden_reply;
+use crate::diagnosis::{Diagnosis, unmet_claim};
 use crate::model::late::{Functions, Late};
 use crate::model::{Lang, NodeSet, said};
-use crate::scenario::{Census, Claim, Kept, Scenario, What};
+use crate::scenario::{Claim, Kept, Scenario, Words};
 use crate::sim::Cluster;
 use crate::view::{Caption, Mood};
 
@@ -43,16 +44,17 @@ fn applies(scenario: &Scenario, run: &dyn Cluster) -> bool {
     scenario.script().is_some() && scenario.story.is_empty() && run.memo().is_some()
 }
 
-/// The first false claim of a run without a violation. Code that was fixed need not repeat a claimed violation.
-fn unmet<'a>(scenario: &'a Scenario, run: &dyn Cluster) -> Option<&'a Claim> {
-    if !applies(scenario, run) || !run.violations().is_empty() || scenario.claims.is_empty() {
-        return None;
-    }
-    let census = Census::of(&scenario.claims, run);
-    scenario.claims.iter().find(|claim| {
-        let is_due = claim.by.is_none_or(|by| by <= run.end()) || claim.exceeded(&census, run).is_some();
-        is_due && !matches!(claim.what, What::Violated(_)) && !claim.is_true(&census, run)
-    })
+/// The claims that a run was first judged by, and the one that it does not meet.
+struct Judged(Vec<Claim>, Option<Claim>);
+
+fn unmet(scenario: &Scenario, run: &dyn Cluster) -> Option<Claim> {
+    let memo = run.memo().filter(|_| applies(scenario, run))?;
+    let judged = memo.get_or(|| Judged(scenario.claims.clone(), unmet_claim(scenario, run)));
+    if judged.0 == scenario.claims { judged.1 } else { unmet_claim(scenario, run) }
+}
+
+fn reply(scenario: &Scenario, run: &dyn Cluster) -> Option<Words> {
+    (applies(scenario, run) && run.violations().is_empty()).then(|| forbidden_reply(scenario, run))?
 }
 
 fn diagnosis(scenario: &Scenario, run: &dyn Cluster) -> Option<Diagnosis> {
@@ -79,13 +81,19 @@ fn add_stops(stops: &mut Vec<Stop>, scenario: &Scenario, run: &dyn Cluster) {
         let result = stops.iter().position(|stop| matches!(stop.said, Said::Broken(_) | Said::End));
         stops.insert(result.unwrap_or(stops.len()), wrong);
     }
-    if unmet(scenario, run).is_some() && stops.iter().all(|stop| stop.said != Said::End) {
+    let has_failed = unmet(scenario, run).is_some() || reply(scenario, run).is_some();
+    if has_failed && stops.iter().all(|stop| stop.said != Said::End) {
         stops.push(Stop { at: run.computed(), event: run.trace().events(), said: Said::End });
     }
 }
 
 fn caption(stop: &Stop, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Option<Caption> {
-    let (text, small) = if stop.said == Said::End {
+    let (text, small) = if stop.said == Said::End
+        && let Some(why) = reply(scenario, run)
+    {
+        let (why, first) = (why.get(lang), super::first_sentence(why.get(lang)));
+        (first.to_owned(), why.strip_prefix(first).unwrap_or_default().trim().to_owned())
+    } else if stop.said == Said::End {
         let Kept { text, reason, .. } = unmet(scenario, run)?.check(run);
         (said!(lang, "Expected: {text}", text), said!(lang, "In this run, {reason}.", reason))
     } else {

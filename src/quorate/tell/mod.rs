@@ -280,6 +280,13 @@ impl Stop {
         FAILURES.get().and_then(|late| (late.nodes)(self, scenario, run)).unwrap_or(self.show(scenario))
     }
 
+    /// Whether the highlighted nodes took a wrong step. Outside a story, nodes are highlighted for no other reason.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn blames(&self, highlighted: NodeSet) -> bool {
+        self.said.beat().is_none() && highlighted != NodeSet::EMPTY
+    }
+
     /// The message at which the author has placed this step, which the diagram must show even if it is a heartbeat.
     #[doc(hidden)]
     #[must_use]

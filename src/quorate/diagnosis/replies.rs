@@ -1,0 +1,108 @@
+//! Finds replies that are linearizable, but that an exercise forbids.
+
+use crate::model::{Literals, Op, Outcome, Span, Time};
+use crate::scenario::exercises::exercise_of;
+use crate::scenario::{Scenario, What, Words, words};
+use crate::sim::{Cluster, FaultKind, Kind};
+
+/// The time that a node may take to show a decision after it has acknowledged the write.
+const SHOW_WITHIN: Span = Span::ms(400);
+
+/// A sentence about a reply that the script's exercise forbids. Such a failure needs no diagnosis.
+pub(crate) fn forbidden_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<Words> {
+    exercise_of(scenario.script()?)?;
+    wrong_reply(scenario, run).or_else(|| wrong_refusal(scenario, run)).map(|(why, _)| why)
+}
+
+/// The first reply that contradicts a weighted vote, and the time by which both have happened. `None` in other exercises.
+#[doc(hidden)]
+#[must_use]
+pub fn wrong_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
+    exercise_of(scenario.script()?).filter(|exercise| exercise.id == "weighted-vote")?;
+    contradiction(run).or_else(|| premature(scenario, run))
+}
+
+/// An acknowledgement that no decision follows, in a run where nothing can keep a node from showing one.
+fn premature(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
+    let is_timely = !scenario.timers_by_hand
+        && scenario.claims.iter().any(|claim| matches!(claim.what, What::Decided { .. }))
+        && run.plan().faults.iter().all(|fault| matches!(fault.kind, FaultKind::Partition { .. }));
+    let decided = run.trace().of_kind(Kind::Decide).next().map(|(_, decision)| decision.at());
+    run.history().operations().iter().find_map(|write| {
+        let ((at, node, outcome), value) = (write.returned?, write.command.op.value()?);
+        let due = at + SHOW_WITHIN;
+        let is_overdue = due <= run.computed() && decided.is_none_or(|decided| decided > due);
+        (is_timely && outcome == Outcome::Done && is_overdue).then(|| {
+            let why = words!(
+                "{node} acknowledged the write of “{value}” at {ms} ms, but no node reported a decision by \
+                 {due} ms. A write may be acknowledged only once its own value is decided.",
+                node,
+                value,
+                ms = at.0 / 1_000,
+                due = due.0 / 1_000
+            );
+            (why, due)
+        })
+    })
+}
+
+fn contradiction(run: &dyn Cluster) -> Option<(Words, Time)> {
+    let (_, decision) = run.trace().of_kind(Kind::Decide).next()?;
+    let (decided, decider) = (decision.decides()?.1.op.value()?, decision.node);
+    let writes = run.history().operations();
+    // If several clients propose the same value, only one of them has to succeed.
+    let is_rejected = writes
+        .iter()
+        .filter(|write| write.command.op.value() == Some(decided))
+        .all(|write| matches!(write.returned, Some((.., Outcome::Refused))));
+    writes.iter().find_map(|write| {
+        let ((at, node, outcome), value) = (write.returned?, write.command.op.value()?);
+        let why = if outcome == Outcome::Done && value != decided {
+            words!(
+                "{node} acknowledged the write of “{value}”, but {decider} decided “{decided}”. A write may \
+                 be acknowledged only once its own value is decided.",
+                node,
+                value,
+                decider,
+                decided
+            )
+        } else if is_rejected && value == decided {
+            words!(
+                "{node} rejected the write of “{value}”, but {decider} decided that value. A write may be \
+                 rejected only if its value can no longer be decided.",
+                node,
+                value,
+                decider
+            )
+        } else {
+            return None;
+        };
+        Some((why, at.max(decision.at())))
+    })
+}
+
+/// The first read or write that was refused where answers are required, and when. To refuse all would be linearizable,
+/// and count as answers.
+#[doc(hidden)]
+#[must_use]
+pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
+    if !scenario.claims.iter().any(|claim| matches!(claim.what, What::Answered { .. })) {
+        return None;
+    }
+    run.history().operations().iter().find_map(|operation| {
+        let ((at, node, outcome), op) = (operation.returned?, operation.command.op);
+        let is_wrong =
+            matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
+        is_wrong.then(|| {
+            let task = Words::each(|lang| op.task(Literals::NONE, lang));
+            (
+                words!(
+                    "{node} rejected a request to {task}, but only a compare-and-set may be rejected.",
+                    node,
+                    task
+                ),
+                at,
+            )
+        })
+    })
+}
