@@ -27,8 +27,8 @@ enum Installed {
     },
     /// List the built-in scenarios (the gallery) and the example clusters.
     List {
-        /// List only entries whose name or title contains this word.
-        word: Option<String>,
+        /// Search for a topic, system, message or title, in English or Chinese. The best match comes first.
+        word: Vec<String>,
     },
     /// Print the JavaScript starter code for a course exercise.
     Exercise(course::ExerciseOptions),
@@ -96,7 +96,7 @@ impl Installed {
         match self {
             Self::Serve(options) => serve::serve(&options, page(Effort::Quick), lang, out)?,
             Self::Site { folder } => site::write(&folder, page(Effort::Optimised), lang, out)?,
-            Self::List { word } => list::print(word.as_deref().unwrap_or_default(), lang, out)?,
+            Self::List { word } => list::print(&word.join(" "), lang, out)?,
             Self::Exercise(options) => course::exercise(&options, lang, out)?,
             Self::Test(options) => return course::test(&options, lang, out),
             Self::Grade(options) => return options.execute(lang, out),
