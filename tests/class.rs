@@ -288,6 +288,14 @@ fn a_link_may_be_wrapped_within_its_fields() {
 }
 
 #[test]
+fn a_submission_time_does_not_suggest_a_second_student() {
+    let ann = link(false, "Ann", 1, None);
+    let grades = grades(&format!("Submission time,Email,Name,Link\n2026-03-01,ann@example.org,Ann,{ann}\n"));
+    assert_eq!((names(&grades), grades.problems.len()), (vec!["Ann"], 0));
+    assert!(!grades.csv(Lang::En).contains("another student"));
+}
+
+#[test]
 fn two_students_never_become_one_in_silence() {
     let (ida, max) = (link(false, "Ida", 0, None), link(false, "Max", 1, None));
     for list in [format!("Ida {ida} Max {max}"), format!("Ida,{max}\nIda,{ida}")] {

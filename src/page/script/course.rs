@@ -2,7 +2,7 @@
 
 use super::{click, drafts, homework, source, ways, words};
 use crate::controls::Picker;
-use crate::host::{Host, Shown, Step, student};
+use crate::host::{Host, Shown, Step, storage, student};
 use crate::platform::dom;
 use crate::words::say;
 use quorate::course::Exercise;
@@ -67,7 +67,10 @@ pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: 
         html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> }
     };
     let reset = click(host, move |host| {
-        if drafts::replace(host, ways::skeleton(exercise, lang).script().unwrap_or_default()) {
+        let starter = host
+            .read(homework::handout)
+            .and_then(|handout| storage::starter(&drafts::homework_key(exercise, &handout)));
+        if drafts::replace(host, ways::with_code(exercise, starter, lang).script().unwrap_or_default()) {
             host.notify(words::WAS_RESET.get(lang));
         }
     });

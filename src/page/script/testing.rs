@@ -246,7 +246,9 @@ fn line_button(host: &Host, test: &Tested, lang: Lang) -> Option<Html> {
     let has_defect = host.read(|session| quorate::script::defect(session.run()).is_some());
     let line = test.report.as_ref()?.failure.as_ref()?.line.filter(|_| !has_defect)?;
     let onclick = click(host, move |host| _ = editor::handle(host).inspect(|editor| editor.go_to(line)));
-    Some(html! { <button class="btn" type="button" {onclick}>{ say(words::LINE, lang, &[("n", &line.to_string())]) }</button> })
+    Some(
+        html! { <button class="btn" type="button" {onclick}>{ say(words::LINE, lang, &[("n", &line.to_string())]) }</button> },
+    )
 }
 
 fn check(check: &Check, lang: Lang) -> Html {

@@ -82,7 +82,7 @@ impl Open {
         Rc::ptr_eq(&self.scenario, &other.scenario)
             && self.is_made_from_that_of(other)
             && (self.at, self.mode) == (other.at, other.mode)
-            && (self.goal, self.recorded) == (other.goal, other.recorded)
+            && (self.goal, self.recorded, self.was_owned) == (other.goal, other.recorded, other.was_owned)
     }
 
     fn is_made_from_that_of(&self, other: &Self) -> bool {

@@ -325,7 +325,9 @@ impl Grading {
         if let Some(handout) = handed.handout().filter(|handout| !is_same_name(&handout.student, &entry.name))
         {
             let student = &handout.student;
-            person.signed.clone_from(student);
+            if !student.is_empty() {
+                person.signed.clone_from(student);
+            }
             let has_it = |other: &Row| {
                 other.links.iter().flatten().filter_map(Handed::handout).any(|own| own.student == *student)
             };

@@ -161,12 +161,19 @@ fn entries_under(heading: &[String], rows: &[Row]) -> Vec<Entry> {
         rows.iter().filter(|row| row.cells.get(column).is_some_and(|cell| is_zero(cell))).count()
     };
     let zero_column = (0..columns.len()).find(|column| columns[*column].identifies() && zeros(*column) == 1);
-    let mut link_columns: BTreeSet<usize> =
-        (0..columns.len()).filter(|column| columns[*column] == Column::Link).collect();
+    let mut link_columns = BTreeSet::<usize>::new();
     for row in rows {
         link_columns
             .extend((0..row.cells.len()).filter(|column| has_links(std::slice::from_ref(row), *column)));
     }
+    // An empty "Link 2" next to "Link 1" is a column for links, but "Submission time" is not.
+    let link_stems: BTreeSet<_> =
+        link_columns.iter().filter_map(|column| heading.get(*column)).map(|head| stem(head)).collect();
+    link_columns.extend(
+        (0..columns.len()).filter(|column| {
+            columns[*column] == Column::Link && link_stems.contains(&stem(&heading[*column]))
+        }),
+    );
     let mut stems = BTreeSet::new();
     let second_name_column = (0..columns.len())
         .find(|column| columns[*column] == Column::Name && !stems.insert(stem(&heading[*column])));

@@ -38,8 +38,8 @@ pub(crate) use answer::{assumptions, with_notes};
 #[doc(hidden)]
 pub use import::import_files;
 pub use import::{Imported, import, is_cluster};
-pub(crate) use links::from_link;
 pub(crate) use links::FAMILY;
+pub(crate) use links::from_link;
 #[cfg(feature = "cli")]
 pub(crate) use links::named;
 pub use links::{from_address, from_json};

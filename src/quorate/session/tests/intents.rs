@@ -52,6 +52,7 @@ const fn restricted(intent: &Intent) -> Restricted {
         }
         // It needs an earlier edit, so `tests/scenario/what_changed.rs` has its cases.
         Intent::Revert(_) => Restricted::Refused,
+        Intent::TellLast => panic!("it only moves the playhead"),
         Intent::Unpin => Restricted::Needs("thresholds"),
         Intent::MoveIntervention { .. } => Restricted::Needs("by_hand"),
         Intent::Rename(..) | Intent::Arrange(_) | Intent::SetScript(_) => Restricted::Refused,
