@@ -3,7 +3,7 @@
 use super::progress::Ticker;
 use super::recognise::Content;
 use super::{BROKEN, Failure, output, source, unless_gone};
-use crate::course::{EXERCISES, Test, TestReport, exercise_of};
+use crate::course::{EXERCISES, TestReport, exercise_of, parallel_test};
 use crate::model::{Lang, Quote, said};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
@@ -66,7 +66,8 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         return Err(Failure::Input(why));
     }
     output::check(&[name], &[("--out", options.out.as_deref())], lang)?;
-    let (mut test, mut ticker) = (Test::new(&scenario), Ticker::start());
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let (mut test, mut ticker) = (parallel_test(&scenario, cores), Ticker::start());
     // It fails at once if it cannot begin.
     if let Some(failure) = test.report().failure {
         return Err(Failure::Input(format!("{name}: {}", failure.sentence.get(lang))));

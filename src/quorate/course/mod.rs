@@ -14,6 +14,8 @@
 crate::model::translations!(crate::course);
 
 mod account;
+#[cfg(feature = "cli")]
+mod ahead;
 mod phases;
 mod report;
 mod suite;
@@ -23,6 +25,8 @@ mod trial;
 pub use crate::diagnosis::replies::{wrong_refusal, wrong_reply};
 pub use crate::scenario::exercises::{EXERCISES, Exercise, exercise_of};
 pub use account::account;
+#[cfg(feature = "cli")]
+pub(crate) use ahead::parallel_test;
 pub use report::{Check, Failure, TestReport};
 pub use test::Test;
 

@@ -8,6 +8,7 @@ use crate::scenario::{INTERVENTIONS_MAX, Scenario, Words, words};
 use crate::script::sandbox;
 use crate::search::{Found, Schedules, Shrinker, postponed};
 use crate::sim::{Intervention, Progress, Which};
+use std::sync::{Arc, OnceLock};
 
 /// The number of random schedules that are still tried after a failure, as they may show a shorter one.
 const SCHEDULES_AFTER: u32 = 48;
@@ -45,6 +46,8 @@ pub struct Test {
     seed: u64,
     /// The steps that the script has taken.
     steps: u64,
+    /// The steps of each schedule that has passed on another thread.
+    pub(super) passed_ahead: Arc<[OnceLock<u64>]>,
 }
 
 struct Retrial {
@@ -98,6 +101,7 @@ impl Test {
             retrial: None,
             seed: u64::from(seed) << 32,
             steps: 0,
+            passed_ahead: Arc::default(),
         };
         test.stage = test.check(0).unwrap_or(Stage::Done);
         test
@@ -216,6 +220,7 @@ impl Test {
             Verdict::Fatal(failure) => *shown = Some(failure),
         }
         checks[place].passed = Some(false);
+        self.passed_ahead = Arc::default();
         self.limit = self.limit.min((*tried).max(self.suite.directed.len() as u32) + SCHEDULES_AFTER);
     }
 
@@ -226,8 +231,15 @@ impl Test {
         if let Some(stage) = self.check(place + 1) {
             return stage;
         }
+        // Well before the limit on steps, skipping ends, so that the limit is always reached in the same run.
+        while let Some(&steps) = self.passed_ahead.get(self.report.tried as usize).and_then(OnceLock::get)
+            && self.steps + steps < STEPS_MAX / 2
+        {
+            self.steps += steps;
+            self.note(self.suite.checks.len(), Verdict::Passed);
+        }
         if self.report.tried < self.limit {
-            let trial = Trial::new(self.next_schedule(), self.suite.is_exercise);
+            let trial = self.search_trial(self.report.tried as usize);
             return Stage::Running(self.suite.checks.len(), Box::new(trial));
         }
         if let Some(found) = &self.shortest {
@@ -237,16 +249,20 @@ impl Test {
         Stage::Done
     }
 
-    fn next_schedule(&mut self) -> Requirement {
+    pub(super) fn search_trial(&mut self, index: usize) -> Trial {
+        Trial::new(self.schedule(index), self.suite.is_exercise)
+    }
+
+    fn schedule(&mut self, index: usize) -> Requirement {
         let Suite { directed, around, .. } = &self.suite;
-        let Some(tried) = (self.report.tried as usize).checked_sub(directed.len()) else {
-            let mut next = directed[self.report.tried as usize].clone();
+        let Some(tried) = index.checked_sub(directed.len()) else {
+            let mut next = directed[index].clone();
             next.scenario.title = search_name();
             next.scenario.seed += self.seed;
             return next;
         };
-        self.schedules
-            .extend(around.get(tried).map(|scenario| Schedules::new(scenario, self.seed + tried as u64)));
+        let missing = around.iter().zip(self.seed..).take(tried + 1).skip(self.schedules.len());
+        self.schedules.extend(missing.map(|(scenario, seed)| Schedules::new(scenario, seed)));
         let schedule = self.schedules[tried % around.len()].brief((tried / around.len()) as u64);
         let has_jumps = self.suite.reads_clock && !tried.is_multiple_of(3);
         let schedule = if has_jumps { with_jumps(schedule) } else { schedule };

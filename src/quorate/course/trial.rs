@@ -101,6 +101,14 @@ impl Trial {
         if let Verdict::Violated(found) = verdict { Some(found) } else { None }
     }
 
+    /// Computes the whole run, and returns the number of steps that the script took if it passes.
+    #[cfg(feature = "cli")]
+    pub fn steps_to_pass(mut self) -> Option<u64> {
+        let before = crate::script::sandbox::steps();
+        let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
+        matches!(verdict, Verdict::Passed).then(|| crate::script::sandbox::steps() - before)
+    }
+
     /// The verdict on a finished run without a violation.
     fn judge(&mut self) -> Verdict {
         match self.required.ends_with {
