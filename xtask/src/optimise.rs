@@ -15,13 +15,15 @@ use crate::tools;
 
 /// `-O3` optimises for speed, `-Oz` for size. In the order of their names, similar functions stand together, where gzip
 /// finds them; inlined into their only caller, they would not. The features are those that the compiler enables.
-const ARGUMENTS: [&str; 11] = [
+const ARGUMENTS: [&str; 13] = [
     "-O3",
     "--one-caller-inline-max-function-size=30",
     "--flexible-inline-max-function-size=0",
     // The first KB of memory is the far end of the stack. This lets constant additions become offsets of loads and stores.
     "--low-memory-unused",
     "--reorder-functions-by-name",
+    "--strip-producers",
+    "--strip-target-features",
     "--enable-bulk-memory",
     "--enable-nontrapping-float-to-int",
     "--enable-sign-ext",
