@@ -82,7 +82,7 @@ test("in any scenario, a site is made by dragging, named, and crashed as a whole
 
 test("a row of validators opens a run of Tendermint", async ({ page }) => {
   await page.goto("./#scenario=cluster/validators");
-  await row(page, "Birch").click();
+  await row(page, "Birch and Cedar, or Birch and Elm").click();
   await expect(page.locator(".pic-field .node.crashed", { hasText: "Birch" })).toBeVisible({ timeout: 20_000 });
   await expect(page.locator(".pic-field .sc-stake").first()).toBeVisible();
 });
