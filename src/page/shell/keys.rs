@@ -145,8 +145,8 @@ fn go_on(host: &Host) -> Asked {
         }
         None => {
             let next = host.read(|session| {
-                let stops = session.telling(host.lang())?.stops;
-                let is_over = waits && session.stop() + 1 >= stops && !session.is_asked();
+                let telling = session.telling(host.lang())?;
+                let is_over = waits && session.stop() + 1 >= telling.stops && !session.is_asked();
                 (is_over && !session.is_edited() && session.computing().is_none())
                     .then(|| session.scenario().leads_to())?
             });

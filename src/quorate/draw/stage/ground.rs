@@ -309,7 +309,8 @@ impl Sheet<'_> {
                 LinkState::Cut => {
                     let spots = [0.5, 0.65, 0.35, 0.8, 0.2].map(|share| along(from, to, share));
                     let spot = spots.into_iter().find(|spot| !self.is_at_vote(*spot));
-                    shapes.push(Shape::path("sc-cross", cross(spot.unwrap_or(spots[0]), 6.0)));
+                    // Without room for the cross, the dashed line alone shows the cut.
+                    shapes.extend(spot.map(|spot| Shape::path("sc-cross", cross(spot, 6.0))));
                     ("cut", said!(lang, "Link {ends}, cut", ends))
                 }
                 LinkState::Slow(extra) => {
