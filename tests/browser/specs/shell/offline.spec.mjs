@@ -118,10 +118,14 @@ test("an update leaves what is open whole, and is there at the next visit, also 
   const version = (page) => page.locator("html").getAttribute("data-version");
   await open(page, site.address);
   await page.evaluate(() => navigator.serviceWorker.ready);
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe("activated");
+  const oldWorker = await page.evaluateHandle(() => navigator.serviceWorker.controller);
   site.update();
   const next = await page.context().newPage();
   await open(next, site.address);
   expect(await version(next)).toBe("next");
+  // The new cache exists before it is filled. The new worker takes over only once it has every file.
+  await expect.poll(() => oldWorker.evaluate(({ state }) => state)).toBe("redundant");
   await keeps(next, 2);
   // The server has none of its files any more.
   await explore(page);
