@@ -13,8 +13,8 @@ const OUT = "target/out";
 const PAGE = "page.tar.gz";
 /** What is linked into a published command. */
 const COMMAND = ["--package", "quorate", "--features", "png,page"];
-/** The largest crate that crates.io accepts. */
-const CRATE_BYTES_MAX = 10 * 1024 * 1024;
+/** Leaves a margin below the 10.5 MB that crates.io accepts. */
+const CRATE_BYTES_MAX = 9_000_000;
 const read = (file) => readFileSync(file, "utf8");
 const output = (program, words, cwd) => execFileSync(program, words, { cwd, encoding: "utf8" });
 const { version } = JSON.parse(read("src/js/package.json"));
@@ -57,10 +57,10 @@ function page() {
   if (existsSync(join(built, "quick.txt"))) console.error(`Warning: the page in ${built} is not optimised: \`cargo xtask build\` makes that one.`);
   const folder = fresh("page");
   copyPage(built, folder);
-  // The command takes the wasm files from quorate.html. With a second copy, the crate would be too large.
+  // The command unpacks the files that quorate.html contains, so the archive needs no second copy.
   if (existsSync(join(folder, "quorate.html"))) {
-    const names = readdirSync(folder, { recursive: true, encoding: "utf8" });
-    for (const name of names.filter((name) => name.endsWith(".wasm"))) rmSync(join(folder, name));
+    const [, files] = read(join(folder, "quorate.html")).match(/const files = (.*);$/m);
+    for (const name of Object.keys(JSON.parse(files))) rmSync(join(folder, name));
   }
   // Without the variable, the tar of macOS adds a file of attributes for each file.
   const env = { ...process.env, COPYFILE_DISABLE: "1" };
@@ -98,7 +98,7 @@ function crates() {
   const crate = `target/package/quorate-${version}.crate`;
   if (!output("tar", ["-tzf", crate]).includes(`/${PAGE}\n`)) fail(`${crate} lacks ${PAGE}: see .gitignore and Cargo.toml.`);
   const { size } = statSync(crate);
-  if (size > CRATE_BYTES_MAX) fail(`${crate} has ${size} bytes: crates.io accepts at most ${CRATE_BYTES_MAX}.`);
+  if (size > CRATE_BYTES_MAX) fail(`${crate} has ${size} bytes: expected at most ${CRATE_BYTES_MAX}. See docs/releasing.md.`);
   console.log(`${crate}: ${size} bytes, with the page.`);
 }
 
@@ -124,7 +124,7 @@ function command(program) {
   if (runtime) fail(`${program} needs ${runtime}: unset RUSTFLAGS, which replaces the flags of .cargo/config.toml.`);
   const written = fresh("written");
   execFileSync(resolve(program), ["site", written], { env: { ...process.env, QUORATE_PAGE: undefined } });
-  for (const file of ["embed.js", "offline.js", ...readdirSync("dist").filter((name) => name.endsWith(".wasm"))]) {
+  for (const file of readdirSync("dist").filter((name) => /\.(css|js|wasm)$/.test(name))) {
     if (read(join(written, file)) !== read(join("dist", file))) fail(`${program} carries another ${file} than dist/.`);
   }
   for (const { name: scenario, digest } of GALLERY) {

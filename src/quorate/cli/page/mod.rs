@@ -114,16 +114,16 @@ impl Page {
                 );
             }
         }
-        self.add_wasm()
+        self.unpack_one_file()
     }
 
-    /// Unpacks the wasm files from [`ONE_FILE`], as an archive does not have them twice. `xtask/publish.mjs` packs them.
-    fn add_wasm(&mut self) -> io::Result<()> {
+    /// Unpacks the files in [`ONE_FILE`], as an archive does not have them twice. `xtask/publish.mjs` packs them.
+    fn unpack_one_file(&mut self) -> io::Result<()> {
         let Some(page) = self.0.get(ONE_FILE) else { return Ok(()) };
         let page = String::from_utf8_lossy(page);
         let list = page.lines().find_map(|line| line.split_once("const files = ")?.1.strip_suffix(';'));
         let files: BTreeMap<String, String> = serde_json::from_str(list.unwrap_or_default())?;
-        for (name, text) in files.into_iter().filter(|(name, _)| name.ends_with(".wasm")) {
+        for (name, text) in files {
             let packed = Base64::decode_vec(&text).map_err(|_| io::ErrorKind::InvalidData)?;
             let mut bytes = Vec::new();
             GzDecoder::new(packed.as_slice()).read_to_end(&mut bytes)?;
@@ -159,12 +159,13 @@ mod tests {
     }
 
     #[test]
-    fn the_wasm_is_taken_from_the_page_in_one_file() {
-        let html = "<script>const files = {\"a/b.wasm\":\"H4sIAAAAAAACAytPLM4FAP7RqKkEAAAA\",\"c.js\":\"\"};\n</script>";
+    fn wasm_and_scripts_are_taken_from_the_page_in_one_file() {
+        let html = "<script>const files = {\"a/b.wasm\":\"H4sIAAAAAAACAytPLM4FAP7RqKkEAAAA\",\"c.js\":\"H4sIAAAAAAACA8sqBgBUsccXAgAAAA==\"};\n</script>";
         let mut page = Page(BTreeMap::from([(ONE_FILE.into(), html.into())]));
-        page.add_wasm().expect("a list of files");
-        assert_eq!(Vec::from_iter(page.0.keys()), ["a/b.wasm", ONE_FILE]);
+        page.unpack_one_file().expect("a list of files");
+        assert_eq!(Vec::from_iter(page.0.keys()), ["a/b.wasm", "c.js", ONE_FILE]);
         assert_eq!(page.0["a/b.wasm"], b"wasm");
+        assert_eq!(page.0["c.js"], b"js");
     }
 
     #[test]

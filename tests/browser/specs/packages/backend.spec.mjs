@@ -1,8 +1,8 @@
-// The wheel's build backend, in a small copy of the repository, with stand-ins for cargo and maturin.
+// The wheel's build backend and the release checks, in a small copy of the repository, with stand-ins for cargo and maturin.
 
 import { expect, test } from "@playwright/test";
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -41,6 +41,13 @@ function hook(name, variables = {}) {
   const code = `import quorate_backend; print(quorate_backend.${name}("out"), end="")`;
   const { status, stdout, stderr } = spawnSync(python, ["-c", code], { cwd: home, env, encoding: "utf8" });
   return { status, stdout, stderr };
+}
+
+/** Runs a step of a release, with nothing on the path but `bin/`. */
+function release(...words) {
+  const site = "https://example.org";
+  const env = { PATH: join(home, "bin"), GITHUB_SERVER_URL: site, GITHUB_REPOSITORY: "owner/quorate", QUORATE_SITE: site };
+  return spawnSync(process.execPath, [".github/release.mjs", ...words], { cwd: home, env, encoding: "utf8" });
 }
 
 const refusal = (...sentences) => ({ status: 1, stdout: "", stderr: expect.stringMatching(new RegExp(`^${sentences.join("\n")}\n$`)) });
@@ -101,8 +108,29 @@ test("a source distribution needs no Node, but its page", () => {
 test("a release refuses a program that needs the Visual C++ runtime", () => {
   hook("build_wheel");
   write("quorate.exe", Buffer.concat([readFileSync(join(home, "page.tar.gz")), Buffer.from("\0VCRUNTIME140.dll\0")]));
-  const packed = spawnSync(process.execPath, [".github/release.mjs", "command", "quorate.exe"], { cwd: home, encoding: "utf8" });
-  expect(packed).toMatchObject(refusal("quorate.exe needs VCRUNTIME140.dll: unset RUSTFLAGS.*"));
+  expect(release("command", "quorate.exe")).toMatchObject(refusal("quorate.exe needs VCRUNTIME140.dll: unset RUSTFLAGS.*"));
+});
+
+test("the archive omits the files that quorate.html contains", () => {
+  write("dist/quorate.html", '<script>const files = {"a/b.wasm":"","c.js":"","licences.txt":""};\n</script>');
+  for (const name of ["a/b.wasm", "c.js"]) write(`dist/${name}`, "");
+  expect(release("page")).toMatchObject({ status: 0 });
+  const names = execFileSync("tar", ["-tzf", "page.tar.gz"], { cwd: home, encoding: "utf8" });
+  expect(names.trim().split("\n")).toEqual(["a/", "embed.js", "index.html", "quorate.html"]);
+});
+
+test("a release refuses a crate above 9 MB", () => {
+  const packages = [{ name: "quorate", publish: null, manifest_path: "Cargo.toml", features: { default: ["page"] } }];
+  write("bin/cargo", `#!/bin/sh\necho '${JSON.stringify({ packages })}'`);
+  const { version } = JSON.parse(readFileSync(join(home, "src/js/package.json"), "utf8"));
+  const crate = `target/package/quorate-${version}.crate`;
+  for (const file of [".gitignore", "Cargo.toml", "README.md", "LICENSE-APACHE", "LICENSE-MIT", crate]) write(file, "");
+  execFileSync("tar", ["-czf", crate, "./page.tar.gz"], { cwd: home });
+  // gzip ignores trailing zeros.
+  truncateSync(join(home, crate), 9_000_000);
+  expect(release("crates")).toMatchObject({ status: 0, stdout: `${crate}: 9000000 bytes, with the page.\n` });
+  truncateSync(join(home, crate), 9_000_001);
+  expect(release("crates")).toMatchObject(refusal(`${crate} has 9000001 bytes: expected at most 9000000.*`));
 });
 
 test("every build uses the maturin that is tested", () => {
