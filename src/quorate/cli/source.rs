@@ -24,7 +24,7 @@ pub(super) fn warn(word: &str, scenario: &Scenario, lang: Lang) {
 fn warn_of_story(word: &str, scenario: &Scenario, lang: Lang) {
     // Tests check the stories of the gallery.
     if !scenario.story.is_empty()
-        && scenario::find(word).is_none()
+        && scenario::read(word).is_none()
         && let Some(why) = scenario.story_warning(&*scenario.short_run().0)
     {
         print_warning(label(word), &why, lang);
@@ -77,8 +77,8 @@ pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), F
         return opened
             .ok_or_else(|| Failure::Input(said!(lang, "link: the URL does not contain a scenario.")));
     }
-    if let Some(known) = scenario::find(word) {
-        return Ok((known.clone(), None));
+    if let Some(known) = scenario::read(word) {
+        return Ok((known, None));
     }
     if let Some(run) = survive::named(word) {
         let at = survive::best_moment(&run);
@@ -98,7 +98,7 @@ pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), F
 
 /// Whether an argument is a link or the name of a gallery scenario, and no file.
 pub(super) fn is_named(word: &str) -> bool {
-    !Path::new(word).exists() && (fragment(word).is_some() || scenario::find(word).is_some())
+    !Path::new(word).exists() && (fragment(word).is_some() || scenario::read(word).is_some())
 }
 
 /// The name of a gallery scenario or a link in messages.

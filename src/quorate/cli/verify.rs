@@ -6,7 +6,7 @@ use super::pages::{Format, Run, Source, Text};
 use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, skipped, source, unless_gone, violated};
 use crate::model::{Lang, said};
-use crate::scenario::{DOCUMENT_MAX, Scenario, find, gallery, replay_with};
+use crate::scenario::{DOCUMENT_MAX, Scenario, gallery, replay_with};
 use std::io::Write;
 use std::path::Path;
 
@@ -100,7 +100,7 @@ impl<W: Write> Verifier<'_, W> {
 
     fn word(&mut self, word: &str) -> Result<(), Failure> {
         let path = Path::new(word);
-        if find(word).is_none() && path.is_dir() {
+        if path.is_dir() && crate::scenario::read(word).is_none() {
             return self.folder(path);
         }
         if let Some(format) = Format::of(path).filter(|_| path.is_file()) {
@@ -109,7 +109,7 @@ impl<W: Write> Verifier<'_, W> {
             }
             return Ok(());
         }
-        let is_file = find(word).is_none() && path.is_file();
+        let is_file = path.is_file() && crate::scenario::read(word).is_none();
         if is_file && !source::is_script(path) {
             return self.document(path);
         }
