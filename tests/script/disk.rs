@@ -121,6 +121,20 @@ fn a_script_runs_as_if_its_whole_disk_were_written_in_every_step() {
     }
 }
 
+#[test]
+fn cached_fields_can_change_their_type_and_position() {
+    let source = "const log = ['x'.repeat(200)], box = {};
+        export function start(node) {
+          box.now = node.now;
+          log.length = 1 + node.now % 3;
+          const a = [1, 1, box, box, 1, log, 1, '1', undefined, null][node.now % 10];
+          node.disk = [{ a, log }, { log, a }, { log }, {}][Math.floor(node.now / 12)];
+          node.setTimer('change', 1);
+        }
+        export const timer = start;";
+    assert_eq!(observed(source), observed(&format!("{WHOLE}{source}")));
+}
+
 /// Writing JSON counts towards the work of an event, so a script can use up all but what a short text takes.
 #[test]
 fn a_step_does_not_write_the_entries_that_it_leaves_alone() {

@@ -85,6 +85,17 @@ fn timers_may_have_computed_names_and_only_run_out_if_they_are_set() {
 }
 
 #[test]
+fn timer_names_are_preserved_after_the_name_cache_is_full() {
+    let source = r#"const nameAt = (ms) => ['__proto__', 'toString', '1', 1][ms] ?? `"${ms % 60}"`.repeat(20);
+        export const start = (node) => node.setTimer(nameAt(node.now), 1);
+        export function timer(node, name) {
+          console.log(name === nameAt(node.now - 1));
+          if (node.now < 120) start(node);
+        }"#;
+    assert_eq!(printed(&*run(source, json!({}))), ["true"; 120]);
+}
+
+#[test]
 fn a_rewind_shows_the_state_of_code_that_awaits() {
     let source = "let wake;
         export async function start(node) {

@@ -5,7 +5,7 @@
 
 /**
  * @typedef {object} ArrayCache An array as it was last written.
- * @property {unknown[]} entries Its first entries, all frozen.
+ * @property {unknown[]} entries Its first entries, all frozen, followed by `END`.
  * @property {number[]} ends For each count of them, the length of their JSON with the commas between.
  * @property {boolean} isChanged Whether the last update has dropped or added an entry.
  * @property {number} kept How many entries that update has left alone.
@@ -15,6 +15,8 @@
 /**
  * @typedef {object} Field A field of the disk.
  * @property {string} name
+ * @property {string} label The JSON of its name, and a colon.
+ * @property {unknown} primitive Its value if that is immutable, and otherwise `END`.
  * @property {string | undefined} json Its value, unless the cache stands for it or JSON leaves it out.
  * @property {ArrayCache | undefined} cache
  * @property {number} at Where its value begins in the JSON of the disk.
@@ -44,9 +46,11 @@
   const COMPARED_MAX = 16_000;
   const FROZEN_MAX = 500;
   const DEPTH_MAX = 16;
+  /** Differs from every value of the script. */
+  const END = {};
 
   /** @type {() => ArrayCache} */
-  const emptyCache = () => ({ entries: [], ends: [0], isChanged: false, kept: 0, added: "", credit: 64 });
+  const emptyCache = () => ({ entries: [END], ends: [0], isChanged: false, kept: 0, added: "", credit: 64 });
   /** @type {Record<string, ArrayCache>} */
   const caches = Object.create(null);
   const logCache = emptyCache();
@@ -57,35 +61,50 @@
   let compared = 0;
   let frozen = 0;
 
-  /** @type {(value: object) => boolean} */
-  const convertsItself = (value) => "toJSON" in value;
-
   /** Freezes a value with all its parts, if nothing else can change its JSON. @type {(value: any, depth: number) => boolean} */
   const freezeDeeply = (value, depth) => {
     frozen++;
     if (typeof value !== "object" || value === null) return typeof value !== "function" && typeof value !== "bigint";
-    if (depth > DEPTH_MAX || getPrototypeOf(value) !== (isArray(value) ? ARRAY : OBJECT) || convertsItself(value)) return false;
+    const prototype = isArray(value) ? ARRAY : OBJECT;
+    if (depth > DEPTH_MAX || getPrototypeOf(value) !== prototype || "toJSON" in value) return false;
     const names = keys(value);
-    if (isArray(value) && names.length !== value.length) return false;
+    if (prototype === ARRAY && names.length !== value.length) return false;
     for (let index = 0; index < names.length; index++) {
       if (frozen > 2 * FROZEN_MAX || getterOf(value, names[index]) || !freezeDeeply(value[names[index]], depth + 1)) return false;
     }
     return freeze(value);
   };
 
+  /**
+   * This loop visits the whole log in every step. `END` saves it a bounds check, and QuickJS increments a `var` faster than a `let`.
+   * @type {(array: unknown[], entries: unknown[]) => number}
+   */
+  const sharedLength = (array, entries) => {
+    var index = -1;
+    do index++;
+    while (array[index] === entries[index]);
+    return index < array.length ? index : array.length;
+  };
+
   /** Brings a cache up to date, and returns whether it has the whole array. @type {(cache: ArrayCache, array: unknown[]) => boolean} */
   const update = (cache, array) => {
-    const { entries, ends } = cache;
-    const { length } = array;
+    const length = array.length;
     if (cache.credit < 0 || (compared += length) > COMPARED_MAX) return false;
-    const shared = length < entries.length ? length : entries.length;
-    let kept = 0;
-    while (kept < shared && array[kept] === entries[kept]) kept++;
-    cache.credit += 1 + kept - entries.length;
-    cache.isChanged = kept !== length || kept !== entries.length;
+    const kept = sharedLength(array, cache.entries);
+    const dropped = cache.entries.length - 1 - kept;
+    cache.credit += 1 - dropped;
+    cache.isChanged = kept !== length || dropped > 0;
     cache.kept = kept;
     cache.added = "";
-    if (cache.isChanged) entries.length = kept;
+    return !cache.isChanged || replaceTail(cache, array);
+  };
+
+  /** Caches the entries after the kept ones, and returns whether it got to the end. @type {(cache: ArrayCache, array: unknown[]) => boolean} */
+  const replaceTail = (cache, array) => {
+    const { entries, ends, kept } = cache;
+    const { length } = array;
+    entries.length = kept + 1;
+    entries[kept] = END;
     for (let index = kept; index < length; index++) {
       if (frozen > FROZEN_MAX) return false;
       const entry = array[index];
@@ -95,6 +114,7 @@
       }
       const json = stringify(entry) ?? "null";
       entries[index] = entry;
+      entries[index + 1] = END;
       ends[index + 1] = ends[index] + json.length + (index ? 1 : 0);
       cache.added += index > kept ? `,${json}` : json;
     }
@@ -107,12 +127,11 @@
     let text = "{";
     size = 0;
     for (let index = 0; index < now.length; index++) {
-      const { name, json, cache } = now[index];
+      const { label, json, cache, at } = now[index];
       if (json === undefined && !cache) continue;
-      text += `${text === "{" ? "" : ","}${stringify(name)}:`;
+      text += text === "{" ? label : `,${label}`;
       now[index].at = size + text.length;
-      if (json === undefined && cache && fields) {
-        const { at } = fields[index];
+      if (json === undefined && cache) {
         const length = 1 + cache.ends[cache.kept];
         pieces += `${stringify(text)},[${at},${at + length}],`;
         size += text.length + length;
@@ -127,37 +146,43 @@
 
   /** `undefined` if the disk is no plain object with a few fields. @type {(disk: any, log: unknown) => Serialised | undefined} */
   const byFields = (disk, log) => {
-    if (!disk || getPrototypeOf(disk) !== OBJECT || isArray(disk) || convertsItself(disk)) return;
+    if (!disk || getPrototypeOf(disk) !== OBJECT || isArray(disk) || "toJSON" in disk) return;
     const names = keys(disk);
-    if (names.length > FIELDS_MAX) return;
-    /** @type {Field[]} */
-    const now = [];
-    const uncached = [];
+    const count = names.length;
+    if (count > FIELDS_MAX) return;
+    let isChanged = count !== fields?.length;
+    /** @type {unknown[] | undefined} */
+    let uncached;
     let cacheOfLog;
-    let isChanged = names.length !== fields?.length;
-    for (let index = 0; index < names.length; index++) {
+    fields ??= [];
+    for (let index = 0; index < count; index++) {
       const name = names[index];
       const value = disk[name];
-      const before = fields?.[index];
+      let field = fields[index];
+      if (field?.name !== name) {
+        field = fields[index] = { name, label: `${stringify(name)}:`, primitive: END, json: undefined, cache: undefined, at: 0 };
+        isChanged = true;
+      }
+      if (value === field.primitive) continue;
+      if (value?.toJSON !== undefined) return;
       let json, cache;
-      if (typeof value === "number" && value - value === 0) {
-        json = `${value}`;
-      } else if (value?.toJSON !== undefined) {
-        return;
-      } else if (isArray(value) && update((caches[name] ??= emptyCache()), value)) {
+      field.primitive = END;
+      if (isArray(value) && update((caches[name] ??= emptyCache()), value)) {
         cache = caches[name];
         if (value === log) cacheOfLog = cache;
-        if (cache !== before?.cache) json = stringify(value);
+        if (cache !== field.cache) json = stringify(value);
       } else {
-        json = stringify((uncached[uncached.length] = value));
+        json = stringify(value);
+        if (value === Object(value)) (uncached ??= [])[index] = value;
+        else field.primitive = value;
       }
-      isChanged ||= name !== before?.name || cache !== before.cache || (cache ? cache.isChanged : json !== before.json);
-      now[index] = { name, json, cache, at: 0 };
+      isChanged ||= cache !== field.cache || (cache ? cache.isChanged : json !== field.json);
+      field.json = json;
+      field.cache = cache;
     }
     if (!isChanged) return { log: cacheOfLog };
-    const patch = patchOf(now);
-    fields = now;
-    return { patch, uncached, log: cacheOfLog };
+    fields.length = count;
+    return { patch: patchOf(fields), uncached, log: cacheOfLog };
   };
 
   /** @type {(disk: unknown) => Serialised} */
@@ -170,9 +195,9 @@
 
   return /** @type {(disk: any, log: unknown) => Serialised} */ (disk, log) => {
     compared = frozen = 0;
-    if (convertsItself(ARRAY) || convertsItself(OBJECT)) return asWhole(disk);
+    if ("toJSON" in ARRAY || "toJSON" in OBJECT) return asWhole(disk);
     const result = (size > SMALL_MAX && byFields(disk, log)) || asWhole(disk);
-    const isApart = !result.log && isArray(log) && log !== disk?.log && !convertsItself(log);
+    const isApart = !result.log && isArray(log) && log !== disk?.log && !("toJSON" in log);
     if (isApart && update(logCache, log) && logCache.ends[log.length] < LOG_MAX) result.log = logCache;
     return result;
   };

@@ -11,6 +11,13 @@
 (lineOfCaller, serialise) => {
   "use strict";
   const { parse, stringify } = JSON;
+  const { isFinite } = Number;
+  const includes = Function.prototype.call.bind(String.prototype.includes);
+  /** The maximum total length of the cached names. */
+  const NAMES_LENGTH_MAX = 2048;
+  /** @type {Record<string, string>} The JSON of node and timer names. */
+  const quotedNames = Object.create(null);
+  let namesLength = 0;
   /** @type {Record<string, any>} */
   let script = {};
   let calls = "";
@@ -33,11 +40,20 @@
    */
   let probe;
 
-  /** @type {(name: string, values: string) => void} */
-  const note = (name, values) => void (calls += `${name}\t${lineOfCaller(note)}\t${values}\n`);
+  /**
+   * Lists a call. Its line is found faster if `callee` is the function that the script called.
+   * @type {(name: string, values: string, callee?: Function) => void}
+   */
+  const note = (name, values, callee) => void (calls += `${name}\t${lineOfCaller(callee ?? note)}\t${values}\n`);
 
   /** @type {(value: unknown) => string} */
   const json = (value) => stringify(value) ?? "null";
+
+  /** Like `json`, but cached, because most steps use the same few names. @type {(name: unknown) => string} */
+  const quoted = (name) => {
+    if (typeof name !== "string") return json(name);
+    return quotedNames[name] ?? ((namesLength += name.length) > NAMES_LENGTH_MAX ? json(name) : (quotedNames[name] = json(name)));
+  };
 
   /** @type {(key: string, value: unknown) => unknown} */
   const spelledOut = (_, value) => {
@@ -57,7 +73,7 @@
 
   /** JSON would silently empty a Set or a Map. @type {(value: unknown, text: string, name: string) => void} */
   const refuseCollections = (value, text, name) => {
-    if (!text.includes("{}")) return;
+    if (!includes(text, "{}")) return;
     stringify(value, (_, part) => (part instanceof Set || part instanceof Map ? note(name, "") : part));
   };
 
@@ -73,7 +89,9 @@
     typeof rule === "string" ? names.has(rule) : rule[1].filter((part) => satisfies(part, names)).length >= rule[0];
 
   /** @type {(name: string) => (...parts: unknown[]) => void} */
-  const printer = (name) => (...parts) => note(name, json(parts.map(described).join(" ")));
+  const printer = (name) => function print(...parts) {
+    note(name, json(parts.map(described).join(" ")), print);
+  };
 
   const node = {
     me: "",
@@ -94,17 +112,19 @@
       return isQuorum;
     },
     /** @type {(to: unknown, body: unknown) => void} */
-    send: (to, body) => note("send", `${json(to)}\t${message(body)}`),
+    send: (to, body) => note("send", `${quoted(to)}\t${message(body)}`, send),
     /** @type {(body: unknown) => void} */
-    broadcast: (body) => note("broadcast", message(body)),
+    broadcast: (body) => note("broadcast", message(body), broadcast),
     /** @type {(name: unknown, least: unknown, most?: unknown) => void} */
-    setTimer: (name, least, most = least) => note("set", `${json(name)}\t${json([least, most])}`),
+    setTimer(name, least, most = least) {
+      note("set", `${quoted(name)}\t${isFinite(least) && isFinite(most) ? `[${least},${most}]` : json([least, most])}`, setTimer);
+    },
     /** @type {(name: unknown) => void} */
-    cancelTimer: (name) => note("cancel", json(name)),
+    cancelTimer: (name) => note("cancel", quoted(name), cancelTimer),
     /** @type {(id: unknown, answer?: any) => void} */
     reply(id, answer = {}) {
       const knowsNobody = answer instanceof Object && "redirect" in answer && answer.redirect === undefined;
-      note("reply", `${json(id)}\t${json(knowsNobody ? { redirect: null } : answer)}`);
+      note("reply", `${json(id)}\t${json(knowsNobody ? { redirect: null } : answer)}`, reply);
     },
     /** @param {Record<string, unknown>} facts */
     show(facts) {
@@ -121,10 +141,11 @@
       }
       const isNew = role !== shown.role || term !== shown.term;
       if (isNew && !("votes" in facts)) shown.votes = undefined;
-      if (isNew || !lineOfShow) lineOfShow = lineOfCaller(lineOfCaller);
+      if (isNew || !lineOfShow) lineOfShow = lineOfCaller(show);
     },
     say: printer("say"),
   };
+  const { send, broadcast, setTimer, cancelTimer, reply, show } = node;
 
   const print = printer("print");
   Object.assign(globalThis, { console: { log: print, info: print, debug: print, warn: print, error: print } });
@@ -162,9 +183,12 @@
     }
     if (!mayShowNews) return lines;
     mayShowNews = false;
-    for (const name in shown) mayShowNews ||= shown[name] === Object(shown[name]) || typeof shown[name] === "bigint";
+    for (const name in shown) {
+      const type = typeof shown[name];
+      if (type === "object" ? shown[name] : type === "function" || type === "bigint") mayShowNews = true;
+    }
     let facts = json(shown);
-    if (facts.includes("{}")) facts = stringify(shown, spelledOut);
+    if (includes(facts, "{}")) facts = stringify(shown, spelledOut);
     return facts === listed.shown ? lines : `${lines}show\t${lineOfShow}\t${(listed.shown = facts)}\n`;
   }
 
@@ -194,7 +218,7 @@
       if (probe) lock();
       try {
         const result = name === "start" ? script.start?.(node) : script[name]?.(node, first, second);
-        if (result instanceof Promise) result.catch(keep);
+        if (result && result instanceof Promise) result.catch(keep);
       } catch (error) {
         keep(error);
       }

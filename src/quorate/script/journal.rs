@@ -229,7 +229,10 @@ impl Program {
 
     fn open(&self) -> Result<Realm, Halt> {
         let freeze = if self.minds_freezing { "() => false" } else { "freeze" };
-        Realm::open(&format!("(line, freeze) => ({DRIVER})(line, ({DISK})({freeze}))"), &self.source)
+        // QuickJS would scan the files twice if they were in parentheses.
+        let files = format!("const driver = {DRIVER}, disk = {DISK};");
+        let driver = format!("(line, freeze) => {{ {files} return driver(line, disk({freeze})); }}");
+        Realm::open(&driver, &self.source)
     }
 }
 

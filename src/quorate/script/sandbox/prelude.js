@@ -125,7 +125,8 @@
   /** @param {Sites} sites */
   function lineOf(sites) {
     for (let index = 0; sites && index < sites.length; index++) {
-      if (sites[index].getFileName() === "node.js" && sites[index].getLineNumber() > 0) return sites[index].getLineNumber();
+      const line = sites[index].getFileName() === "node.js" ? sites[index].getLineNumber() : 0;
+      if (line > 0) return line;
     }
     return 0;
   }
@@ -145,9 +146,9 @@
     return lineOf(traced.stack);
   }
 
-  /** Each frame takes time, and the script is mostly the caller of the caller. @param {Function} callee A function that is running. */
+  /** Tracing a frame is slow, so the direct caller is tried first. @param {Function} callee A function that is running. */
   function lineOfCaller(callee) {
-    return locate(callee, 2) || locate(callee, hooks.frames);
+    return locate(callee, 1) || locate(callee, hooks.frames);
   }
 
   /** The limit that a thrown value stands for, if any. @param {any} error */
@@ -191,6 +192,8 @@
       for (const name of ["stackTraceLimit", "prepareStackTrace", "captureStackTrace"]) delete Error[name];
       defineProperty(Error.prototype, "stack", { value: "", writable: true });
       driver = makeDriver(lineOfCaller, freeze);
+      // The driver only searches JSON that has already been charged for, so it saves `includes` before this.
+      meter(String.prototype, "includes indexOf lastIndexOf normalize padEnd padStart repeat replace replaceAll split toLowerCase toUpperCase", 1);
       revealing(Object, "getOwnPropertyDescriptor getOwnPropertyDescriptors isExtensible isFrozen isSealed");
       // Code that is compiled from a text need not be strict.
       for (const kind of [() => {}, async () => {}, function* () {}, async function* () {}]) revealing(getPrototypeOf(kind), "constructor");
@@ -261,7 +264,6 @@
   checkDepth(global.Iterator.from({ next() {} }));
   meter(Array.prototype, "concat copyWithin fill flat flatMap join reverse slice sort splice toLocaleString toReversed toSorted toSpliced with", 4);
   meter(Array.prototype, "includes indexOf lastIndexOf shift unshift", 1);
-  meter(String.prototype, "includes indexOf lastIndexOf normalize padEnd padStart repeat replace replaceAll split toLowerCase toUpperCase", 1);
   // Every event calls these two several times, so they do without lists of arguments.
   const { parse, stringify } = JSON;
   global.JSON.parse = (/** @type {string} */ text, /** @type {any} */ reviver) => {
