@@ -10,7 +10,7 @@ import { complete } from "./editor-completion.js";
 import { marks, setMarks, startOf } from "./editor-marks.js";
 import { theme } from "./editor-theme.js";
 
-/** A change is reported when no other has followed for this long. */
+/** A single change is reported immediately. Rapid changes, as from a held key, are reported after a pause of this length. */
 const PAUSE_MS = 50;
 
 /**
@@ -48,6 +48,8 @@ class Editor {
   #source = "";
   /** The timer of a change that is not reported yet, or 0. */
   #pending = 0;
+  /** When the last change was made, or the page finished handling it. */
+  #activeAt = -Infinity;
   #marked = { defect: 0, cause: 0 };
 
   /**
@@ -80,7 +82,9 @@ class Editor {
       EditorView.updateListener.of(({ docChanged }) => {
         if (!docChanged) return;
         clearTimeout(this.#pending);
-        this.#pending = window.setTimeout(() => this.flush(), PAUSE_MS);
+        const isRapid = performance.now() - this.#activeAt < PAUSE_MS;
+        this.#pending = window.setTimeout(() => this.flush(), isRapid ? PAUSE_MS : 0);
+        this.#activeAt = performance.now();
       }),
     ];
     return EditorState.create({ doc, extensions });
@@ -118,6 +122,7 @@ class Editor {
     this.#forgetChange();
     const source = this.#view.state.doc.toString();
     if (source !== this.#source && this.#onChange(source)) this.#source = source;
+    this.#activeAt = performance.now();
   }
 
   /**

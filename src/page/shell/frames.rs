@@ -13,6 +13,8 @@ const COMPUTE_MS: f64 = 8.0;
 const SCRIPT_MS: f64 = 30.0;
 /// The time between two renderings of the panels while the session is busy, in ms.
 const PANELS_MS: f64 = 125.0;
+/// The same while only the progress of a script's run changes, because each rendering delays the result.
+const SCRIPT_PROGRESS_MS: f64 = 500.0;
 
 /// The state of the loop. It stops while the session has nothing to do.
 pub(super) struct Frames {
@@ -45,14 +47,17 @@ impl Frames {
         let (elapsed, start) = (self.last_frame.map_or(0.0, |last| now - last), dom::now_ms());
         let is_awaited = host.read(|session| session.scenario().has_script() && !session.playback().playing);
         let budget = if is_awaited { SCRIPT_MS } else { COMPUTE_MS };
-        self.panels_dirty |= host.tick(elapsed, || dom::now_ms() - start < budget).any();
+        let changed = host.tick(elapsed, || dom::now_ms() - start < budget);
+        self.panels_dirty |= changed.any();
         host.paint();
         let is_busy = host.read(Session::is_busy);
         self.last_frame = is_busy.then_some(now);
         if is_busy {
             self.request();
         }
-        let is_throttled = is_busy && now - self.panels_rendered_at < PANELS_MS;
+        let is_only_progress = is_awaited && !changed.moment && !changed.run;
+        let interval = if is_only_progress { SCRIPT_PROGRESS_MS } else { PANELS_MS };
+        let is_throttled = is_busy && now - self.panels_rendered_at < interval;
         let renders = has_acted || self.panels_dirty && !is_throttled;
         if renders {
             (self.panels_rendered_at, self.panels_dirty) = (now, false);

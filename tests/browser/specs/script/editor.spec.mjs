@@ -75,6 +75,22 @@ test("the keyboard completes, fires no shortcut, and leaves the editor", async (
   await expect(editor(page)).not.toBeFocused();
 });
 
+test("a single edit is applied immediately, and rapid edits after a pause", async ({ page }) => {
+  await page.clock.install({ time: 0 });
+  await open(page, `./${LINK}`);
+  await editor(page).press("ControlOrMeta+End");
+  await page.clock.pauseAt(3_600_000);
+  const draftAfter = async (ms) => {
+    await page.clock.runFor(ms);
+    return page.evaluate(() => localStorage.getItem("quorate.draft.own"));
+  };
+  await page.keyboard.insertText("// first");
+  expect(await draftAfter(10)).toContain("// first");
+  await page.keyboard.insertText(" second");
+  expect(await draftAfter(10)).not.toContain("second");
+  expect(await draftAfter(50)).toContain("// first second");
+});
+
 test("code is kept for the next visit, and travels as a link and as a file", { tag: "@full" }, async ({ page, visitor }) => {
   await open(page, `./${LINK}`);
   await sign(page, "own", "// mine");
