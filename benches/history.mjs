@@ -1,8 +1,10 @@
-// Times `quorate check` on a file of a million operations: node benches/history.mjs [COMMAND]
-// The command is that of `cargo build --profile dist`, unless another is named.
+// Compares `quorate check` of a file with the library's check of the same million operations in memory:
+//   node benches/history.mjs [COMMAND [SIMULATOR_BENCHMARK]]
+// By default, these are the programs of `cargo build --profile dist` and `cargo bench --bench simulator`.
+// It needs Linux, `taskset` and GNU `time`.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 
 const OPERATIONS = 1_000_000;
@@ -45,20 +47,55 @@ function history() {
   return lines.join("\n");
 }
 
+/**
+ * Returns the output of a program. Both programs fail unless the verdict is "linearizable".
+ * @param {string[]} words
+ */
+function run([program, ...args]) {
+  return execFileSync(program, args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+}
+
+/**
+ * Returns the wall-clock time and the peak memory of a program.
+ * @param {string[]} words
+ */
+function measure(words) {
+  const report = join(folder, "time");
+  run(["time", "--format=%e %M", `--output=${report}`, ...words]);
+  const [seconds, kib] = readFileSync(report, "utf8").split(" ").map(Number);
+  return { seconds, bytes: kib * 1024 };
+}
+
+/** @param {number[]} numbers */
+function median(numbers) {
+  return numbers.sort((one, other) => one - other)[numbers.length >> 1];
+}
+
+const benchmark = process.argv[3] ? [process.argv[3]] : ["cargo", "bench", "--quiet", "--bench", "simulator", "--"];
+const core = /Cpus_allowed_list:\s*(\d+)/.exec(readFileSync("/proc/self/status", "utf8"))?.[1] ?? "0";
 const command = process.argv[2] ?? join(process.env.CARGO_TARGET_DIR ?? "target", "dist", "quorate");
 const folder = mkdtempSync(join(tmpdir(), "quorate-"));
 try {
   const file = join(folder, "history.jsonl");
   writeFileSync(file, history());
-  // This throws unless the verdict is "linearizable".
-  const timed = () => {
-    const start = performance.now();
-    execFileSync(command, ["check", file], { stdio: ["ignore", "ignore", "inherit"] });
-    return (performance.now() - start) / 1e3;
+  const rounds = Array.from({ length: ROUNDS }, () => ({
+    library: Number(run([...benchmark, "--history", file])),
+    one: measure(["taskset", "--cpu-list", core, command, "check", file]),
+    all: measure([command, "check", file]),
+  }));
+  const result = {
+    library_seconds: median(rounds.map(({ library }) => library)),
+    one_thread_seconds: median(rounds.map(({ one }) => one.seconds)),
+    ratio: median(rounds.map(({ library, one }) => one.seconds / library)),
+    cores: availableParallelism(),
+    seconds: median(rounds.map(({ all }) => all.seconds)),
+    peak_bytes: Math.max(...rounds.flatMap(({ one, all }) => [one.bytes, all.bytes])),
   };
-  const seconds = Array.from({ length: ROUNDS }, timed).sort((one, other) => one - other)[ROUNDS >> 1];
-  console.log(`quorate check of a file with 1,000,000 operations over 1,000 keys: ${seconds.toFixed(2)} s (budget: ≤ 2.8 s)`);
-  console.log(JSON.stringify({ figure: "check of a file", seconds }));
+  console.log(`1,000,000 operations over 1,000 keys in memory: ${result.library_seconds.toFixed(2)} s`);
+  console.log(`quorate check on one thread: ${result.one_thread_seconds} s, ${result.ratio.toFixed(2)} × (budget: ≤ 1.5 ×)`);
+  console.log(`quorate check on ${result.cores} cores: ${result.seconds} s`);
+  console.log(`peak memory: ${Math.round(result.peak_bytes / 1e6)} MB (budget: < 300 MB)`);
+  console.log(JSON.stringify({ figure: "check of a file", ...result }));
 } finally {
   rmSync(folder, { recursive: true });
 }

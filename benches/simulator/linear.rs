@@ -243,6 +243,16 @@ pub fn large() {
     println!("{{\"figure\":\"linear large\",\"seconds\":{seconds:.3},\"peak_bytes\":{peak}}}");
 }
 
+/// Prints the seconds that the check of a file's operations takes after they are read, for `benches/history.mjs`.
+pub fn in_memory(path: &str) {
+    let history =
+        quorate::history::read(&std::fs::read(path).expect("a file"), None, None).expect("a history");
+    let start = Instant::now();
+    let verdict = check(&history.object, &history.calls, history.budget()).verdict;
+    println!("{}", start.elapsed().as_secs_f64());
+    assert!(matches!(verdict, Verdict::Linearizable { .. }), "the history is linearizable");
+}
+
 /// Times the check of histories with much overlap, both as a whole and event by event.
 fn heaps() {
     let taken: Vec<(Doing, Answer)> = (0..12).rev().map(|n| (Doing::Take, Answer::Value(Datum(n)))).collect();

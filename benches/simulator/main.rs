@@ -96,6 +96,9 @@ fn main() {
     if args.iter().any(|arg| arg == LARGE) {
         return linear::large();
     }
+    if let Some(path) = args.iter().skip_while(|arg| *arg != "--history").nth(1) {
+        return linear::in_memory(path);
+    }
     let rounds = args.iter().position(|arg| arg == "--rounds").and_then(|at| args.get(at + 1)?.parse().ok());
     let rounds: usize = rounds.unwrap_or(5).max(1);
     memory();

@@ -12,5 +12,6 @@ mod oracle;
 mod overlap;
 mod random;
 mod runs;
+mod threads;
 mod totals;
 mod versions;

@@ -120,7 +120,7 @@ fn history(
         source::recorded(&name, bytes, lang)?;
     }
     let reading = |seconds| said!(lang, "{name}: reading ({seconds} s elapsed)", name, seconds);
-    let history = meanwhile(reading, || history::read_with(bytes, options)).map_err(|refusal| {
+    let history = meanwhile(reading, || history::read_text(&text, options)).map_err(|refusal| {
         misplaced(path, &text, &[Content::History, Content::Recording], lang)
             .unwrap_or_else(|| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))
     })?;
@@ -130,8 +130,9 @@ fn history(
     let checking = |seconds| {
         said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds)
     };
-    let findings =
-        meanwhile(checking, || history.examine(Budget { looks, words: args.memory.saturating_mul(1 << 17) }));
+    let budget = Budget { looks, words: args.memory.saturating_mul(1 << 17) };
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let findings = meanwhile(checking, || history.examine_on(cores, budget));
     let checked = &findings.checked;
     let ms = start.elapsed().as_secs_f64() * 1e3;
     let mut answer = ask::findings(&history, &findings, lang);

@@ -208,7 +208,16 @@ impl<'a> Reader<'a> {
     }
 
     fn string(&mut self) -> Result<Value<'a>, BadHistory> {
-        let mut text = String::new();
+        let start = self.at;
+        while self.peek().is_some_and(|c| !matches!(c, '"' | '\\')) {
+            self.bump();
+        }
+        let unescaped = &self.text[start..self.at];
+        if self.peek() == Some('"') {
+            self.bump();
+            return Ok(Value::Text(unescaped.into()));
+        }
+        let mut text = unescaped.to_owned();
         loop {
             match self.bump() {
                 None => return Err(self.cut_off('"')),

@@ -5,7 +5,7 @@
 //! `nil` in the second. So the file is read up to the first such call, which decides for all events.
 
 use super::builder::{Builder, Event, Function, Given, Type};
-use super::error::{BadHistory, expected, quoted};
+use super::error::{BadHistory, expected};
 use super::options::Options;
 use super::value::Value;
 use crate::check::linear::Model;
@@ -18,7 +18,7 @@ const VERSIONED: Text = text!("`[nil value]` in a call, and `[version value]` in
 /// An event of a client.
 pub(super) struct Entry<'a> {
     pub(super) line: u32,
-    pub(super) process: String,
+    pub(super) process: &'a str,
     pub(super) kind: Type,
     /// The name of the operation.
     pub(super) name: &'a str,
@@ -67,40 +67,6 @@ pub(super) type Sink<'s> = &'s mut dyn FnMut(Option<Entry<'_>>) -> Result<bool, 
 
 /// Passes the events of a text to a sink.
 pub(super) type Entries = fn(&str, Sink<'_>) -> Result<(), BadHistory>;
-
-/// The first field of an event that means nothing in Jepsen's events or in recordings.
-pub(super) fn unknown_field<'a>(event: &'a Value<'a>) -> Option<&'a str> {
-    const KNOWN: &[&str] = &[
-        "process", "type", "f", "value", "key", "time", "index", "error", "at", "node", "from", "to",
-        "message", "arrives",
-    ];
-    let mut names = event.fields().iter().filter_map(|(name, _)| name.name());
-    names.find(|name| !KNOWN.iter().any(|known| known.eq_ignore_ascii_case(name)))
-}
-
-/// The value of an event that is a map. A read without one found nothing, unless another field may hold it.
-pub(super) fn value_of<'a>(
-    line: u32,
-    event: &'a Value<'a>,
-    kind: Type,
-    name: &str,
-) -> Result<&'a Value<'a>, BadHistory> {
-    if let Some(value) = event.get("value") {
-        return Ok(value);
-    }
-    let is_needed = matches!(
-        (kind, Function::named(name)),
-        (Type::Invoke, Some(Function::Write))
-            | (Type::Ok, Some(Function::Read | Function::Dequeue | Function::Pop))
-    );
-    match unknown_field(event).filter(|_| is_needed) {
-        Some(other) => Err(BadHistory::at(
-            line,
-            words!("expected the field `value`, found the field {found}", found = quoted(other)),
-        )),
-        None => Ok(&Value::Nil),
-    }
-}
 
 /// How the values of a file are to be understood.
 #[derive(Clone, Copy, Default)]
@@ -170,14 +136,15 @@ impl Layout {
     }
 
     /// The meaning of an entry.
-    pub(super) fn event(self, entry: Entry<'_>, builder: &mut Builder) -> Result<Event, BadHistory> {
+    pub(super) fn event<'a>(self, entry: Entry<'a>, builder: &mut Builder) -> Result<Event<'a>, BadHistory> {
         let is_txn = entry.name == TXN;
-        let Entry { line, process, kind, name, key, node, unknown, value } = entry.without_txn()?;
+        let Entry { line, process, kind, name, key, node, unknown, value } =
+            if is_txn { entry.without_txn()? } else { entry };
         if let Some(node) = node {
             builder.locate(line, node);
         }
         let function = match name {
-            TXN => builder.pending(&process).unwrap_or(Function::Read),
+            TXN => builder.pending(process).unwrap_or(Function::Read),
             name => builder.function(line, name)?,
         };
         let (key, value) = match (key, value.pair()) {
@@ -220,7 +187,9 @@ fn split_version<'a>(
     match (kind, pair.pair()) {
         (Type::Fail | Type::Info, _) => Ok((None, &Value::Nil)),
         (Type::Invoke, Some((Value::Nil, value))) => Ok((None, value)),
-        (Type::Ok, Some((Value::Whole(version @ 0..), value))) => Ok((Some(version.unsigned_abs()), value)),
+        (Type::Ok, Some((Value::Whole(version), value))) if !version.starts_with('-') => {
+            Ok((version.parse().ok(), value))
+        }
         (Type::Ok, Some((Value::Nil, Value::Nil))) if function == Function::Read => Ok((None, &Value::Nil)),
         (Type::Invoke | Type::Ok | Type::Differs, _) => Err(expected(line, VERSIONED, &pair.shown())),
     }

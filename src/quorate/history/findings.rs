@@ -1,10 +1,11 @@
 //! All that a check of a history finds: every key that fails, and what the verdict takes for granted.
 
-use super::History;
 use super::reasons::written;
 use super::totals::Total;
+use super::{History, finish};
 use crate::check::linear::{
-    Answer, Budget, Call, Checked, Checking, Datum, Doing, Failure, Model, Names, Object, Verdict, check,
+    Answer, Budget, Call, Checked, Checking, Datum, Doing, Failure, Model, Names, Object, Texts, Verdict,
+    check,
 };
 use crate::model::{Lang, said};
 use std::collections::BTreeMap;
@@ -55,20 +56,42 @@ impl History {
     /// initial value.
     #[must_use]
     pub fn examine(&self, budget: Budget) -> Findings {
-        let (checked, checking) = self.finished(budget);
-        self.findings(checked, &checking, budget)
+        self.conclude(self.checking(budget), budget)
+    }
+
+    /// Like [`History::examine`], but checks independent keys on up to `threads` threads. The result is the same.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn examine_on(&self, threads: usize, budget: Budget) -> Findings {
+        let mut checking = self.checking(budget);
+        checking.search_on(threads);
+        self.conclude(checking, budget)
+    }
+
+    fn conclude(&self, mut checking: Checking, budget: Budget) -> Findings {
+        let checked = finish(&mut checking);
+        let failures = self.first_failures(&checking);
+        // The check of the other initial value may need as much memory again.
+        drop(checking);
+        Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
     }
 
     /// The same for a check that was carried out step by step.
     #[must_use]
     pub fn findings(&self, checked: Checked, checking: &Checking, budget: Budget) -> Findings {
+        let failures = self.first_failures(checking);
+        Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
+    }
+
+    /// The first failure of each key, the earliest first.
+    fn first_failures(&self, checking: &Checking) -> Vec<Failure> {
         let mut failures = checking.failures().to_vec();
         let end = |failure: &Failure| self.calls[failure.stuck as usize].returned.map(|(at, _)| at);
         // Each value of a set fails by itself.
         failures.sort_by_key(|failure| (failure.key, end(failure)));
         failures.dedup_by_key(|failure| failure.key);
         failures.sort_by_key(end);
-        Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
+        failures
     }
 
     /// The value with which each register or counter starts, as it is shown; `None` for other objects.
@@ -102,8 +125,11 @@ impl History {
                 let mut is_over = BTreeMap::new();
                 for call in order.iter().map(|place| &self.calls[*place as usize]) {
                     let is_over = is_over.entry(call.key).or_insert(false);
-                    if !*is_over && tells(call) && keys.len() < KEYS_MAX {
+                    if !*is_over && tells(call) {
                         keys.push(call.key);
+                    }
+                    if keys.len() == KEYS_MAX {
+                        break;
                     }
                     *is_over |= tells(call) || matches!(call.doing, Doing::Write(_));
                 }
@@ -118,9 +144,9 @@ impl History {
                 Some(failure.stuck)
             }
         };
-        let mut texts = self.object.texts().clone();
-        let other = other.unwrap_or_else(|| Datum(texts.number(initial)));
-        let object = Object::with(model, other, texts);
+        // Without appends, a check compares only the numbers of values, and needs no texts.
+        let other = other.unwrap_or(Datum(self.object.texts().len() as u32));
+        let object = Object::with(model, other, Texts::default());
         // The result for some keys, or for all if none is given; `None` if it is undecided.
         let stuck = |keys: &[u32]| {
             let all = (0..).zip(self.calls.iter().copied());

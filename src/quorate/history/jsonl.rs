@@ -1,8 +1,10 @@
 //! Reads JSON: one object per line, as the [module](super) describes, or one array of them, as elle-cli has it.
 
 use super::builder::Type;
-use super::entry::{Entry, Sink, unknown_field, value_of};
+use super::entry::{Entry, Sink};
 use super::error::{BadHistory, expected};
+use super::fields::Fields;
+use super::flat;
 use super::options::Options;
 use super::value::Value;
 use crate::model::Text;
@@ -34,13 +36,24 @@ impl<'a> Objects<'a> {
 
     fn pass(&mut self, bytes: usize) {
         let (passed, rest) = self.rest.split_at(bytes);
-        self.line += passed.matches('\n').count() as u32;
+        self.line += passed.bytes().filter(|byte| *byte == b'\n').count() as u32;
         self.rest = rest;
     }
 
     fn blank(&mut self) {
         let rest = self.rest.trim_start_matches(|c: char| c.is_whitespace() || self.is_open && c == ',');
         self.pass(self.rest.len() - rest.len());
+    }
+
+    /// Reads the next object into `fields` if it is [flat], and returns its text.
+    fn next_flat(&mut self, fields: &mut Vec<(&'a str, Value<'a>)>) -> Option<&'a str> {
+        match self.rest.as_bytes() {
+            [b'\n', b'{', ..] => (self.rest, self.line) = (&self.rest[1..], self.line + 1),
+            _ => self.blank(),
+        }
+        let (text, rest) = self.rest.split_at(flat::object(self.rest, fields)?);
+        self.rest = rest;
+        Some(text)
     }
 
     /// The next object, with its line and its text; `None` at the end.
@@ -84,7 +97,8 @@ pub(super) fn options(text: &str, given: &Options) -> Result<Options, BadHistory
             options = named;
         }
     }
-    options.initial = options.initial.or_else(|| head.get("initial").map(Value::given));
+    options.initial =
+        options.initial.or_else(|| head.get("initial").map(|value| value.given().map(String::from)));
     Ok(options)
 }
 
@@ -95,14 +109,22 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
         objects.next()?;
     }
     let is_recording = head.is_some_and(|(_, head)| head.get("recording").is_some());
-    while let Some((line, object, text)) = objects.next()? {
-        let name = |field| object.get(field).and_then(Value::name);
-        let is_other = if is_recording {
-            name("type").and_then(Type::named).is_none() && object.get("f").is_none()
+    let mut flat = Vec::new();
+    loop {
+        let object;
+        let (line, fields, text) = if let Some(text) = objects.next_flat(&mut flat) {
+            (objects.line, Fields::new(flat.iter().map(|(name, value)| (*name, value))), text)
         } else {
-            matches!(name("process"), Some("nemesis" | ":nemesis"))
+            object = objects.next()?;
+            let Some((line, object, text)) = &object else { break };
+            (*line, Fields::of(object), *text)
         };
-        if !sink(if is_other { None } else { Some(parse(line, &object, text)?) })? {
+        let is_other = if is_recording {
+            fields.kind.and_then(Value::name).and_then(Type::named).is_none() && fields.function.is_none()
+        } else {
+            matches!(fields.process.and_then(Value::name), Some("nemesis" | ":nemesis"))
+        };
+        if !sink(if is_other { None } else { Some(parse(line, &fields, text)?) })? {
             break;
         }
     }
@@ -110,27 +132,25 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
 }
 
 /// Parses the event of a client. `text` is the object as it was written.
-pub(super) fn parse<'a>(line: u32, object: &'a Value<'a>, text: &str) -> Result<Entry<'a>, BadHistory> {
+pub(super) fn parse<'a>(line: u32, fields: &Fields<'a>, text: &str) -> Result<Entry<'a>, BadHistory> {
     let wrong = || expected(line, OBJECT, text);
-    let process = match object.get("process") {
-        Some(Value::Whole(number)) => number.to_string(),
-        Some(Value::Text(name)) => name.to_string(),
-        Some(Value::Word(number)) if !matches!(&**number, "true" | "false") => number.to_string(),
+    let process = match fields.process {
+        Some(Value::Whole(name) | Value::Text(name)) => name,
+        Some(Value::Word(number)) if !matches!(&**number, "true" | "false") => number,
         Some(_) | None => return Err(wrong()),
     };
-    let name = |field| object.get(field).and_then(Value::name).ok_or_else(wrong);
-    let kind = name("type")?;
+    let kind = fields.kind.and_then(Value::name).ok_or_else(wrong)?;
     let kind =
         Type::named(kind).ok_or_else(|| expected(line, text!("invoke, ok, differs, fail or info"), kind))?;
-    let name = name("f")?;
+    let name = fields.function.and_then(Value::name).ok_or_else(wrong)?;
     Ok(Entry {
         line,
         process,
         kind,
         name,
-        key: object.get("key"),
-        node: object.get("node").and_then(Value::name),
-        unknown: unknown_field(object),
-        value: value_of(line, object, kind, name)?,
+        key: fields.key,
+        node: fields.node.and_then(Value::name),
+        unknown: fields.unknown,
+        value: fields.value(line, kind, name)?,
     })
 }

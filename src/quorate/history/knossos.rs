@@ -4,8 +4,9 @@
 use super::Format;
 use super::builder::Type;
 use super::edn::Reader;
-use super::entry::{Entry, Sink, unknown_field, value_of};
+use super::entry::{Entry, Sink};
 use super::error::{BadHistory, expected, quoted};
+use super::fields::Fields;
 use super::value::Value;
 use crate::scenario::words;
 
@@ -21,21 +22,24 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
 
 /// Parses an event; `None` if it does not belong to a client.
 pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<Entry<'a>>, BadHistory> {
-    let field = |name: &str| {
-        event.get(name).ok_or_else(|| {
+    let fields = Fields::of(event);
+    let field = |value: Option<&'a Value<'a>>, name: &str| {
+        value.ok_or_else(|| {
             let found = quoted(&event.shown());
             BadHistory::at(line, words!("expected an event with `:{name}`, found {found}", name, found))
         })
     };
     let items = if let Value::List(items) = event { items.as_slice() } else { &[] };
     let (process, kind, function) = match (event, items) {
-        (Value::Map(_), _) => (field("process")?, field("type")?, field("f")?),
+        (Value::Map(_), _) => {
+            (field(fields.process, "process")?, field(fields.kind, "type")?, field(fields.function, "f")?)
+        }
         (_, [process, kind, function, ..]) => (process, kind, function),
         _ => return Err(expected(line, Format::Knossos.expects(), &event.shown())),
     };
     let process = match process {
-        Value::Whole(number) => number.to_string(),
-        Value::Word(name) | Value::Text(name) => name.trim_start_matches('\'').to_owned(),
+        Value::Whole(number) => &**number,
+        Value::Word(name) | Value::Text(name) => name.trim_start_matches('\''),
         // `:nemesis` is the process that injects faults.
         Value::Keyword(_) => return Ok(None),
         Value::Nil | Value::List(_) | Value::Set(_) | Value::Map(_) => {
@@ -49,15 +53,6 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<Entry<
         .ok_or_else(|| expected(line, text!(":invoke, :ok, :fail or :info"), &kind.shown()))?;
     let name =
         function.name().ok_or_else(|| expected(line, text!("an operation name"), &function.shown()))?;
-    let value = items.get(3).map_or_else(|| value_of(line, event, kind, name), Ok)?;
-    Ok(Some(Entry {
-        line,
-        process,
-        kind,
-        name,
-        key: event.get("key"),
-        node: None,
-        unknown: unknown_field(event),
-        value,
-    }))
+    let value = items.get(3).map_or_else(|| fields.value(line, kind, name), Ok)?;
+    Ok(Some(Entry { line, process, kind, name, key: fields.key, node: None, unknown: fields.unknown, value }))
 }

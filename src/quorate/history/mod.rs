@@ -48,7 +48,9 @@ mod entry;
 mod error;
 mod export;
 mod fence;
+mod fields;
 mod findings;
+mod flat;
 mod jsonl;
 mod knossos;
 mod log;
@@ -188,16 +190,7 @@ impl History {
     /// Checks whether the history is linearizable.
     #[must_use]
     pub fn check(&self, budget: Budget) -> Checked {
-        self.finished(budget).0
-    }
-
-    fn finished(&self, budget: Budget) -> (Checked, Checking) {
-        let mut checking = self.checking(budget);
-        loop {
-            if let Some(checked) = checking.advance(u64::MAX) {
-                return (checked, checking);
-            }
-        }
+        finish(&mut self.checking(budget))
     }
 
     /// The name of the file's format. Unlike [`Format::name`], it tells today's logs from the old ones of etcd.
@@ -321,6 +314,15 @@ impl Names for History {
     }
 }
 
+/// Runs a check to its end.
+fn finish(checking: &mut Checking) -> Checked {
+    loop {
+        if let Some(checked) = checking.advance(u64::MAX) {
+            return checked;
+        }
+    }
+}
+
 /// Reads a history.
 ///
 /// # Errors
@@ -346,7 +348,16 @@ pub fn read(bytes: &[u8], format: Option<Format>, model: Option<Model>) -> Resul
 ///
 /// As for [`read`].
 pub fn read_with(bytes: &[u8], options: &Options) -> Result<History, BadHistory> {
-    if bytes.len() > BYTES_MAX {
+    check_size(bytes.len())?;
+    let text = std::str::from_utf8(bytes).map_err(|error| {
+        let line = 1 + bytes[..error.valid_up_to()].iter().filter(|byte| **byte == b'\n').count();
+        BadHistory::at(line as u32, words!("the text is not valid UTF-8"))
+    })?;
+    read_text(text, options)
+}
+
+fn check_size(bytes: usize) -> Result<(), BadHistory> {
+    if bytes > BYTES_MAX {
         let most = BYTES_MAX >> 20;
         return Err(BadHistory::whole(words!(
             "The file is larger than {most} MiB. A history can contain at most {OPERATIONS_MAX} operations",
@@ -354,10 +365,12 @@ pub fn read_with(bytes: &[u8], options: &Options) -> Result<History, BadHistory>
             OPERATIONS_MAX
         )));
     }
-    let text = std::str::from_utf8(bytes).map_err(|error| {
-        let line = 1 + bytes[..error.valid_up_to()].iter().filter(|byte| **byte == b'\n').count();
-        BadHistory::at(line as u32, words!("the text is not valid UTF-8"))
-    })?;
+    Ok(())
+}
+
+/// Like [`read_with`], for a file that is already decoded.
+pub(crate) fn read_text(text: &str, options: &Options) -> Result<History, BadHistory> {
+    check_size(text.len())?;
     let (text, stray) = unfenced(text);
     let text = &*stray.map_or(Ok(text), Err)?;
     let Some(first) = text.lines().find(|line| !line.trim().is_empty()) else {

@@ -54,6 +54,6 @@ impl Options {
         let json = Value::of_json(written).and_then(Result::ok);
         let json = json.filter(|(_, length)| written[*length..].trim().is_empty());
         let value = json.map(|(value, _)| value).or(edn.filter(|value| !is_symbol(value)));
-        Self { initial: Some(value.unwrap_or(Value::Text(written.into())).given()), ..self }
+        Self { initial: Some(value.unwrap_or(Value::Text(written.into())).given().map(String::from)), ..self }
     }
 }

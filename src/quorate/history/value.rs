@@ -9,7 +9,8 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value<'a> {
     Nil,
-    Whole(i64),
+    /// An integer that fits in an `i64`, in its shortest decimal form.
+    Whole(Cow<'a, str>),
     /// Any other number, `true`, `false`, a character or a symbol, spelled in one way for each value.
     Word(Cow<'a, str>),
     Text(Cow<'a, str>),
@@ -55,22 +56,20 @@ impl<'a> Value<'a> {
 
     /// The value as a text, which is the same for equal values only. A string has no quotes, unless it would
     /// then look like another kind of value.
-    pub(super) fn shown(&self) -> String {
+    #[inline]
+    pub(super) fn shown(&self) -> Cow<'_, str> {
         match self {
-            Self::Text(text) if is_ambiguous(text) => format!("\"{text}\""),
-            Self::Text(text) => text.to_string(),
-            Self::Nil
-            | Self::Whole(_)
-            | Self::Word(_)
-            | Self::Keyword(_)
-            | Self::List(_)
-            | Self::Set(_)
-            | Self::Map(_) => self.written(),
+            Self::Text(text) if is_ambiguous(text) => ["\"", text, "\""].concat().into(),
+            Self::Text(text) | Self::Whole(text) | Self::Word(text) => Cow::Borrowed(text),
+            Self::Nil | Self::Keyword(_) | Self::List(_) | Self::Set(_) | Self::Map(_) => {
+                self.written().into()
+            }
         }
     }
 
     /// The same, but `None` for nil.
-    pub(super) fn given(&self) -> Option<String> {
+    #[inline]
+    pub(super) fn given(&self) -> Option<Cow<'_, str>> {
         (!matches!(self, Self::Nil)).then(|| self.shown())
     }
 
@@ -82,8 +81,7 @@ impl<'a> Value<'a> {
         };
         match self {
             Self::Nil => "nil".into(),
-            Self::Whole(number) => number.to_string(),
-            Self::Word(word) => word.to_string(),
+            Self::Whole(word) | Self::Word(word) => word.to_string(),
             Self::Text(text) => format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"")),
             Self::Keyword(name) => format!(":{name}"),
             Self::List(items) => {
@@ -100,7 +98,8 @@ impl<'a> Value<'a> {
     /// A number, `nil`, `true`, `false` or a symbol of EDN. As in Clojure, `1N` is 1, and `1.0` is not.
     pub(super) fn of_word(word: &'a str) -> Self {
         if let Ok(number) = word.parse() {
-            return Self::Whole(number);
+            let is_shortest = word.len() == 1 || !word.starts_with(['+', '-', '0']);
+            return if is_shortest { Self::Whole(word.into()) } else { Self::whole(number) };
         }
         if !word.trim_start_matches(['+', '-']).starts_with(|c: char| c.is_ascii_digit()) {
             return match word {
@@ -112,7 +111,7 @@ impl<'a> Value<'a> {
         let word = word.strip_prefix('+').unwrap_or(word);
         let word = word.strip_suffix('N').unwrap_or(word);
         if let Ok(number) = word.parse() {
-            return Self::Whole(number);
+            return Self::whole(number);
         }
         let fraction = word.contains(['.', 'e', 'E']).then(|| serde_json::from_str::<f64>(word).ok());
         match fraction.flatten() {
@@ -144,7 +143,7 @@ impl<'a> Value<'a> {
             })
         };
         match whole().filter(|_| !matches!(word, "true" | "false")) {
-            Some(digits) => digits.parse().map_or_else(|_| Self::Word(digits.into()), Self::Whole),
+            Some(digits) => digits.parse().map_or_else(|_| Self::Word(digits.into()), Self::whole),
             None => Self::of_word(word),
         }
     }
@@ -163,6 +162,10 @@ impl<'a> Value<'a> {
             let length = checked.byte_offset();
             Ok((Reader::json(&text[..length]).ok_or(error)?, length))
         }))
+    }
+
+    fn whole(number: i64) -> Self {
+        Self::Whole(number.to_string().into())
     }
 
     fn fraction(number: f64) -> Self {
@@ -212,18 +215,18 @@ impl<'de> Visitor<'de> for Json {
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<Self::Value, E> {
-        Ok(Value::Whole(number))
+        Ok(Value::whole(number))
     }
 
     fn visit_u64<E>(self, number: u64) -> Result<Self::Value, E> {
-        Ok(i64::try_from(number).map_or_else(|_| Value::Word(number.to_string().into()), Value::Whole))
+        Ok(i64::try_from(number).map_or_else(|_| Value::Word(number.to_string().into()), Value::whole))
     }
 
     fn visit_f64<E: Error>(self, number: f64) -> Result<Self::Value, E> {
         if number.abs() >= 1e14 {
             return Err(E::custom(INEXACT));
         }
-        Ok(if number.fract() == 0.0 { Value::Whole(number as i64) } else { Value::fraction(number) })
+        Ok(if number.fract() == 0.0 { Value::whole(number as i64) } else { Value::fraction(number) })
     }
 
     fn visit_borrowed_str<E>(self, text: &'de str) -> Result<Self::Value, E> {

@@ -7,12 +7,18 @@ use super::part::Hashes;
 use hashbrown::HashTable;
 use std::hash::BuildHasher;
 
+/// Marks a gap in [`Texts::integers`].
+const ABSENT: u32 = u32::MAX;
+
 /// Texts with numbers, in the order in which they were added. They are the values of objects whose
 /// values are not just numbers.
 #[derive(Clone, Debug, Default)]
 pub struct Texts {
     list: List,
-    /// The number of each text, by the text's hash.
+    /// The numbers of texts that are small integers, by their value. Most histories count their processes, keys and
+    /// values upwards, and a hash table would miss the processor's cache for each new value.
+    integers: Vec<u32>,
+    /// The number of each other text, by the text's hash.
     numbers: HashTable<u32>,
 }
 
@@ -31,6 +37,14 @@ impl List {
     }
 }
 
+/// The value of a text of up to seven digits without leading zeros.
+fn integer(text: &str) -> Option<usize> {
+    if text.is_empty() || text.len() > 7 || text.len() > 1 && text.starts_with('0') {
+        return None;
+    }
+    text.bytes().try_fold(0, |sum, byte| byte.is_ascii_digit().then(|| 10 * sum + usize::from(byte - b'0')))
+}
+
 impl Texts {
     /// The number of a text, which is added if it is new.
     pub fn number(&mut self, text: &str) -> u32 {
@@ -40,6 +54,12 @@ impl Texts {
         let number = self.len() as u32;
         self.list.joined.push_str(text);
         self.list.ends.push(self.list.joined.len());
+        // The limit keeps the gaps in proportion to the number of texts.
+        if let Some(integer) = integer(text).filter(|integer| *integer < 1_024 + 8 * self.len()) {
+            self.integers.resize(self.integers.len().max(integer + 1), ABSENT);
+            self.integers[integer] = number;
+            return number;
+        }
         let hash = |number: &u32| Hashes.hash_one(self.list.get(*number).unwrap_or_default());
         self.numbers.insert_unique(hash(&number), number, hash);
         number
@@ -48,7 +68,9 @@ impl Texts {
     /// The number of a text; `None` if it was not added.
     #[must_use]
     pub fn find(&self, text: &str) -> Option<u32> {
-        self.numbers.find(Hashes.hash_one(text), |number| self.get(*number) == Some(text)).copied()
+        let listed = integer(text).and_then(|integer| self.integers.get(integer));
+        let hashed = || self.numbers.find(Hashes.hash_one(text), |number| self.get(*number) == Some(text));
+        listed.filter(|number| **number != ABSENT).or_else(hashed).copied()
     }
 
     /// The text with this number; `None` if there is none.
@@ -84,8 +106,10 @@ mod tests {
 
     #[test]
     fn a_text_keeps_its_number_while_the_table_grows() {
-        let odd = ["a", "", "ab", "b", "值"].map(str::to_owned);
-        let all: Vec<String> = odd.into_iter().chain((0..1_000).map(|n| n.to_string())).collect();
+        let odd =
+            ["a", "", "ab", "b", "值", "07", "+7", "-0", "5000", "99999999999999999999"].map(str::to_owned);
+        let counted = (0..1_000).flat_map(|n| [(7 * n).to_string(), format!("x{n}")]);
+        let all: Vec<String> = odd.into_iter().chain(counted).collect();
         let mut texts = Texts::default();
         for (number, text) in (0..).zip(&all) {
             assert_eq!((texts.find(text), texts.get(number)), (None, None));

@@ -32,7 +32,7 @@ impl Builder {
             return Err(BadHistory::whole(words!("The file contains no operations. Expected {what}", what)));
         }
         let model = options.model.unwrap_or_else(|| self.model(format));
-        let mut total = if self.drafts.iter().any(|draft| draft.version.is_some()) {
+        let mut total = if !self.versions.is_empty() {
             Some(Total::Versioned(BTreeMap::new()))
         } else if model == Model::Set {
             self.total(options)?
@@ -66,23 +66,26 @@ impl Builder {
             initial = initial.map(unquoted);
         }
         let initial = self.maybe(initial);
-        let (mut calls, mut lines, mut failed) = (Vec::new(), Vec::new(), Vec::new());
-        for (place, draft) in self.drafts.into_iter().enumerate() {
+        let (mut lines, mut failed) = (Vec::new(), Vec::new());
+        for (place, draft) in self.drafts.iter().enumerate() {
             if draft.void {
                 failed.push((draft.call, draft.lines.0));
                 continue;
             }
             if let (Some(Total::Set(reads)), Some(_)) = (&mut total, draft.read()) {
-                reads.insert(calls.len() as u32, self.sets.remove(&place).unwrap_or_default());
+                reads.insert(lines.len() as u32, self.sets.remove(&place).unwrap_or_default());
             }
             // A read that found nothing, not even a version, precedes every write.
-            let version = draft.version.or(draft.read().map(|_| 0));
+            let version = self.versions.get(&place).copied().or(draft.read().map(|_| 0));
             if let (Some(Total::Versioned(versions)), Some(version)) = (&mut total, version) {
-                versions.insert(calls.len() as u32, version);
+                versions.insert(lines.len() as u32, version);
             }
-            calls.push(draft.call);
             lines.push(draft.lines);
         }
+        // Collecting reuses the memory of the drafts.
+        let mut calls: Vec<_> =
+            self.drafts.into_iter().filter(|draft| !draft.void).map(|draft| draft.call).collect();
+        calls.shrink_to_fit();
         let (object, processes, keys) = (Object::with(model, initial, self.texts), self.processes, self.keys);
         Ok(History {
             format,
@@ -102,7 +105,7 @@ impl Builder {
     }
 
     fn has(&self, functions: &[Function]) -> bool {
-        self.drafts.iter().any(|draft| functions.contains(&draft.function))
+        functions.iter().any(|function| self.functions & (1 << *function as u16) != 0)
     }
 
     fn model(&self, format: Format) -> Model {

@@ -6,6 +6,7 @@ use super::OPERATIONS_MAX;
 use super::error::{BadHistory, quoted};
 use crate::check::linear::{Answer, Call, Datum, Doing, Texts};
 use crate::scenario::words;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// How an operation begins or ends.
@@ -100,24 +101,24 @@ impl Function {
 
 /// The value of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Given {
+pub(super) enum Given<'a> {
     Nothing,
-    One(String),
+    One(Cow<'a, str>),
     /// The expected and the new value of a compare-and-set.
-    Two(Option<String>, Option<String>),
+    Two(Option<Cow<'a, str>>, Option<Cow<'a, str>>),
     /// The values of a set.
-    Many(Vec<String>),
+    Many(Vec<Cow<'a, str>>),
 }
 
 /// An event of a history.
 #[derive(Clone, Debug)]
-pub(super) struct Event {
+pub(super) struct Event<'a> {
     pub(super) line: u32,
-    pub(super) process: String,
+    pub(super) process: &'a str,
     pub(super) kind: Type,
     pub(super) function: Function,
-    pub(super) key: Option<String>,
-    pub(super) given: Given,
+    pub(super) key: Option<Cow<'a, str>>,
+    pub(super) given: Given<'a>,
     /// The version of the register that an answer names.
     pub(super) version: Option<u64>,
     /// Whether it is a transaction, in which a read of nil means that nothing was there.
@@ -131,8 +132,6 @@ struct Draft {
     lines: (u32, Option<u32>),
     /// Whether the operation did not take effect.
     void: bool,
-    /// The version of the register that its answer names.
-    version: Option<u64>,
 }
 
 /// The refusal of an answer that repeats other values than its call had.
@@ -149,7 +148,7 @@ fn not_the_same(line: u32, called: u32, function: Function) -> BadHistory {
 }
 
 /// The answer of a set: whether the value was added, removed or present.
-fn yes_or_no(line: u32, function: Function, given: &Given) -> Result<Answer, BadHistory> {
+fn yes_or_no(line: u32, function: Function, given: &Given<'_>) -> Result<Answer, BadHistory> {
     match given {
         Given::One(answer) if answer == "true" => Ok(Answer::Done),
         Given::One(answer) if answer == "false" => Ok(Answer::Differs),
@@ -172,6 +171,8 @@ pub(super) struct Builder {
     /// The node that each line names, if it does.
     node_lines: Vec<(u32, u32)>,
     drafts: Vec<Draft>,
+    /// The functions of all drafts, one bit each.
+    functions: u16,
     /// For each process, the index of its pending call.
     open: Vec<Option<usize>>,
     /// The number of events so far, which serves as the time.
@@ -182,6 +183,8 @@ pub(super) struct Builder {
     is_map: bool,
     /// The sorted numbers of the values that each read of a set found, by the index of its draft.
     sets: BTreeMap<usize, Vec<u32>>,
+    /// The version of the register that each answer names, by the index of its draft.
+    versions: BTreeMap<usize, u64>,
     /// The first line on which an addition is answered by its own value or none, as Jepsen does.
     echo: Option<u32>,
     /// The first field that was not understood in a call without a key.
@@ -197,11 +200,13 @@ impl Builder {
             nodes: Texts::default(),
             node_lines: Vec::new(),
             drafts: Vec::new(),
+            functions: 0,
             open: Vec::new(),
             clock: 0,
             nil_is_unknown,
             is_map: false,
             sets: BTreeMap::new(),
+            versions: BTreeMap::new(),
             echo: None,
             ignored: None,
         }
@@ -249,9 +254,9 @@ impl Builder {
     }
 
     /// Adds the next event.
-    pub(super) fn event(&mut self, event: &Event) -> Result<(), BadHistory> {
+    pub(super) fn event(&mut self, event: &Event<'_>) -> Result<(), BadHistory> {
         self.clock += 1;
-        let process = self.processes.number(&event.process) as usize;
+        let process = self.processes.number(event.process) as usize;
         if self.open.len() <= process {
             self.open.resize(process + 1, None);
         }
@@ -259,7 +264,7 @@ impl Builder {
             return self.call(event, process);
         }
         let Some(place) = self.open[process].take() else {
-            let who = quoted(&event.process);
+            let who = quoted(event.process);
             return Err(BadHistory::at(
                 event.line,
                 words!("process {who} has a response without a matching call", who),
@@ -281,7 +286,7 @@ impl Builder {
             ));
         }
         if let Some(key) = &event.key
-            && self.keys.get(draft.call.key) != Some(key.as_str())
+            && self.keys.get(draft.call.key) != Some(key)
         {
             let (line, found) = (draft.lines.0, quoted(key));
             let key = match self.keys.get(draft.call.key).filter(|key| !key.is_empty()) {
@@ -320,16 +325,13 @@ impl Builder {
             }
         }
         if matches!(event.kind, Type::Ok | Type::Differs) {
-            let of = |text: &Option<String>| {
-                text.as_deref().map_or(Some(Datum::NIL), |text| self.texts.find(text).map(Datum))
-            };
             let is_same = match (draft.call.doing, &event.given) {
                 (_, Given::Nothing | Given::Many(_)) => true,
                 (Doing::Append(own) | Doing::Put(own), Given::One(value)) => {
-                    self.texts.get(own.0) == Some(value.as_str())
+                    self.texts.get(own.0) == Some(value)
                 }
                 (Doing::Cas { expect, value }, Given::Two(old, new)) => {
-                    (of(old), of(new)) == (Some(expect), Some(value))
+                    self.texts.get(expect.0) == old.as_deref() && self.texts.get(value.0) == new.as_deref()
                 }
                 (Doing::Append(_) | Doing::Put(_), Given::Two(..)) | (Doing::Cas { .. }, Given::One(_)) => {
                     false
@@ -345,7 +347,9 @@ impl Builder {
             }
         }
         draft.lines.1 = Some(event.line);
-        draft.version = event.version;
+        if let Some(version) = event.version {
+            self.versions.insert(place, version);
+        }
         match told {
             Some(Answer::Value(value)) if draft.call.doing == Doing::Write(value) => {
                 draft.call.returned = Some((self.clock, Answer::Done));
@@ -356,9 +360,9 @@ impl Builder {
         Ok(())
     }
 
-    fn call(&mut self, event: &Event, process: usize) -> Result<(), BadHistory> {
+    fn call(&mut self, event: &Event<'_>, process: usize) -> Result<(), BadHistory> {
         if let Some(place) = self.open[process] {
-            let (who, since) = (quoted(&event.process), self.drafts[place].lines.0);
+            let (who, since) = (quoted(event.process), self.drafts[place].lines.0);
             return Err(BadHistory::at(
                 event.line,
                 words!(
@@ -410,16 +414,17 @@ impl Builder {
         let key = self.keys.number(event.key.as_deref().unwrap_or_default());
         let call = Call { process: process as u32, key, doing, called: self.clock, returned: None };
         self.open[process] = Some(self.drafts.len());
+        self.functions |= 1 << event.function as u16;
         let lines = (event.line, None);
-        self.drafts.push(Draft { call, function: event.function, lines, void: false, version: None });
+        self.drafts.push(Draft { call, function: event.function, lines, void: false });
         Ok(())
     }
 
     /// The answer to the operation of a draft; `None` if it did not take effect or its result is unknown.
-    fn told(&mut self, event: &Event, place: usize) -> Result<Option<Answer>, BadHistory> {
-        let is_echo = |given: &Given| match (self.drafts[place].call.doing, given) {
+    fn told(&mut self, event: &Event<'_>, place: usize) -> Result<Option<Answer>, BadHistory> {
+        let is_echo = |given: &Given<'_>| match (self.drafts[place].call.doing, given) {
             (Doing::Add(own), Given::One(value)) => {
-                self.texts.get(own.0) == Some(value) && !matches!(value.as_str(), "true" | "false")
+                self.texts.get(own.0) == Some(value) && !matches!(&**value, "true" | "false")
             }
             (_, given) => *given == Given::Nothing,
         };
@@ -445,7 +450,7 @@ impl Builder {
     }
 
     /// Keeps the values that the read of a draft found. Returns their set as it is shown.
-    fn set(&mut self, place: usize, values: &[String]) -> Datum {
+    fn set(&mut self, place: usize, values: &[Cow<'_, str>]) -> Datum {
         const SHOWN: usize = 8;
         let mut numbers: Vec<u32> = values.iter().map(|value| self.texts.number(value)).collect();
         numbers.sort_unstable();

@@ -6,6 +6,7 @@ use super::line::{Line, limit};
 use crate::check::linear::Texts;
 use crate::history::builder::{Builder, Event, Function, Given, Type};
 use crate::history::entry::Layout;
+use crate::history::fields::Fields;
 use crate::history::value;
 use crate::history::{BadHistory, Format, Options, jsonl};
 use crate::model::{ClientId, Command, Key, NodeId, Op, Outcome, RequestId, Span, Value};
@@ -35,10 +36,10 @@ impl Clients {
         let object = value::Value::of_json(line.text)
             .and_then(Result::ok)
             .map_or(value::Value::Nil, |(object, _)| object);
-        let event =
-            Layout::default().event(jsonl::parse(line.number, &object, line.text)?, &mut self.history)?;
+        let entry = jsonl::parse(line.number, &Fields::of(&object), line.text)?;
+        let event = Layout::default().event(entry, &mut self.history)?;
         self.history.event(&event)?;
-        let client = ClientId(self.names.number(&event.process) as u16);
+        let client = ClientId(self.names.number(event.process) as u16);
         limit(line.number, self.names.len(), CLIENTS_MAX, text!("clients"))?;
         let latest = &mut self.latest[usize::from(client.0)];
         if event.kind == Type::Invoke {
@@ -65,7 +66,7 @@ impl Clients {
         Value(self.values.number(text))
     }
 
-    fn op(&mut self, line: &Line<'_>, event: &Event) -> Result<Op, BadHistory> {
+    fn op(&mut self, line: &Line<'_>, event: &Event<'_>) -> Result<Op, BadHistory> {
         let key = Key(self.keys.number(event.key.as_deref().unwrap_or_default()) as u8);
         limit(line.number, self.keys.len(), KEYS_MAX.into(), text!("keys"))?;
         match (event.function, &event.given) {

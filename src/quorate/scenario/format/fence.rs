@@ -30,7 +30,9 @@ pub(crate) struct Outside<'a> {
 impl<'a> Fenced<'a> {
     /// Chooses the first block with a line of data, or else the first one; `None` if there is no block.
     pub(crate) fn of(text: &'a str, is_data: fn(&str) -> bool) -> Option<Self> {
-        if !MARKS.iter().any(|mark| text.contains(mark)) {
+        // A history may be large, and searching for one byte is much faster.
+        let has = |mark: &&str| text.as_bytes().contains(&mark.as_bytes()[0]) && text.contains(mark);
+        if !MARKS.iter().any(has) {
             return None;
         }
         let blocks = blocks(text);

@@ -1,5 +1,7 @@
 //! Checks of complete histories.
 
+mod threads;
+
 use super::explained::{SHRINKING, explained};
 use super::guide::{Guide, Search, element};
 use super::moments::{Event, in_order};
@@ -207,6 +209,13 @@ impl Checking {
         self.calls[failure.stuck as usize].returned.map(|(at, _)| at)
     }
 
+    /// The budget for the next search, after `looks` in total. Every object first gets a part of what is left, so that
+    /// none is undecided because of another. It is a small part, as a search that runs out begins again.
+    fn share(&self, looks: u64) -> u64 {
+        let left = self.budget.looks.saturating_sub(looks - self.stretched);
+        if self.open.is_empty() { left } else { left / (1 + self.open.len() as u64).max(8) }
+    }
+
     /// Continues with an object. `was_long`: a search for its order ran out before. Returns false if it is not
     /// finished yet.
     fn search(&mut self, object: usize, was_long: bool) -> bool {
@@ -217,12 +226,8 @@ impl Checking {
             None => {
                 self.spent.looks += places.len() as u64;
                 self.spent.forget();
-                // Every object first gets a part of what is left, so that none is undecided because of another.
-                // It is a small part, as a search that runs out begins again.
-                let searched = self.spent.looks - self.stretched;
-                let left = self.budget.looks.saturating_sub(searched);
-                self.spent.budget.looks = self.spent.looks
-                    + if self.open.is_empty() { left } else { left / (1 + self.open.len() as u64).max(8) };
+                self.object.forget();
+                self.spent.budget.looks = self.spent.looks + self.share(self.spent.looks);
                 match Guide::new(&self.object, &self.calls, places) {
                     Guide::Order(order) => {
                         self.orders.push(order);
@@ -333,9 +338,11 @@ fn joined(calls: &[Call]) -> BTreeMap<u32, u32> {
 fn numbered(calls: &[Call]) -> (Vec<Call>, Vec<u64>) {
     let times: Vec<_> =
         calls.iter().map(|call| (call.process, call.called, call.returned.map(|(at, _)| at))).collect();
+    let events = in_order(&times);
+    drop(times);
     let mut numbered = calls.to_vec();
     let mut moments = Vec::new();
-    for (number, Event { at, place, is_return }) in (0..).zip(in_order(&times)) {
+    for (number, Event { at, place, is_return }) in (0..).zip(events) {
         let call = &mut numbered[place as usize];
         if !is_return {
             call.called = number;
