@@ -11,6 +11,7 @@ pub(super) struct Layout {
 pub(super) struct Field {
     word: u32,
     shift: u32,
+    /// The bits of the field, at their position in the word.
     mask: u64,
 }
 
@@ -23,7 +24,7 @@ impl Layout {
         }
         let (word, shift) = ((self.bits / 64) as u32, (self.bits % 64) as u32);
         self.bits += width;
-        Field { word, shift, mask: u64::MAX >> (64 - width) }
+        Field { word, shift, mask: u64::MAX >> (64 - width) << shift }
     }
 
     /// Reserves places for `count` such numbers.
@@ -40,12 +41,18 @@ impl Layout {
 impl Field {
     #[inline]
     pub(super) fn get(self, state: &[u64]) -> u64 {
-        state[self.word as usize] >> self.shift & self.mask
+        (state[self.word as usize] & self.mask) >> self.shift
+    }
+
+    /// Whether the number is not 0.
+    #[inline]
+    pub(super) fn is_set(self, state: &[u64]) -> bool {
+        state[self.word as usize] & self.mask != 0
     }
 
     #[inline]
     pub(super) fn set(self, state: &mut [u64], value: u64) {
         let word = &mut state[self.word as usize];
-        *word = *word & !(self.mask << self.shift) | (value & self.mask) << self.shift;
+        *word = *word & !self.mask | value << self.shift & self.mask;
     }
 }

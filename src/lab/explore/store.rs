@@ -29,6 +29,9 @@ pub(super) struct Store {
     table: Vec<u64>,
 }
 
+/// The bits of a table entry that hold the hash.
+const HASH_BITS: u64 = 0xffff_ffff_0000_0000;
+
 /// A hash that is the same on every target.
 fn hash(state: &[u64]) -> u64 {
     let mut hash = 0u64;
@@ -36,8 +39,13 @@ fn hash(state: &[u64]) -> u64 {
         hash = (hash.rotate_left(23) ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
     }
     hash ^= hash >> 32;
-    hash = hash.wrapping_mul(0xd6e8_feb8_6659_fd93);
-    hash ^ hash >> 32
+    hash.wrapping_mul(0xd6e8_feb8_6659_fd93) & HASH_BITS
+}
+
+/// The first position to probe in a table of this size. It comes from the highest bits of the hash, so a table is nearly
+/// sorted, and is copied to a larger one in a single pass.
+const fn home(hash: u64, size: usize) -> usize {
+    (hash >> (u64::BITS - size.trailing_zeros())) as usize
 }
 
 /// Whether two states are equal. Short states, which most are, need no function call.
@@ -56,15 +64,8 @@ fn same(one: &[u64], other: &[u64]) -> bool {
 pub(super) fn append(list: &mut Vec<u64>, state: &[u64]) {
     match *state {
         [a] => list.push(a),
-        [a, b] => {
-            list.push(a);
-            list.push(b);
-        }
-        [a, b, c] => {
-            list.push(a);
-            list.push(b);
-            list.push(c);
-        }
+        [a, b] => list.extend([a, b]),
+        [a, b, c] => list.extend([a, b, c]),
         _ => list.extend_from_slice(state),
     }
 }
@@ -91,42 +92,35 @@ impl Store {
 
     /// The number of a state, if it is stored.
     pub(super) fn find(&self, state: &[u64]) -> Option<u32> {
-        let hash = hash(state);
-        let mask = self.table.len() - 1;
-        let mut at = hash as usize & mask;
+        self.probe(state, hash(state)).ok()
+    }
+
+    /// Returns the number of a stored state, or else the empty position of the table where it belongs.
+    #[inline]
+    fn probe(&self, state: &[u64], hash: u64) -> Result<u32, usize> {
+        let mut at = home(hash, self.table.len());
         while self.table[at] != u64::MAX {
             let entry = self.table[at];
-            if (entry ^ hash) >> 32 == 0 && same(self.get(entry as u32), state) {
-                return Some(entry as u32);
+            if entry & HASH_BITS == hash && same(self.get(entry as u32), state) {
+                return Ok(entry as u32);
             }
-            at = (at + 1) & mask;
+            at = (at + 1) & (self.table.len() - 1);
         }
-        None
+        Err(at)
     }
 
     /// Adds a state. `room` is the number of bytes that may still be allocated; if it is 0,
     /// no new state is stored.
+    #[inline(always)]
     pub(super) fn put(&mut self, state: &[u64], parent: Option<u32>, room: usize) -> Put {
         let crowded = (self.len as usize + 2) * 4 > self.table.len() * 3 && !self.grow(room);
         let hash = hash(state);
-        let mask = self.table.len() - 1;
-        let tag = hash & 0xffff_ffff_0000_0000;
-        let mut at = hash as usize & mask;
-        loop {
-            let entry = self.table[at];
-            if entry == u64::MAX {
-                break;
-            }
-            if entry & 0xffff_ffff_0000_0000 == tag && same(self.get(entry as u32), state) {
-                return Put::Known;
-            }
-            at = (at + 1) & mask;
-        }
+        let Err(at) = self.probe(state, hash) else { return Put::Known };
         if crowded || room == 0 {
             return Put::Full;
         }
         let Some(number) = self.push(state, parent, room) else { return Put::Full };
-        self.table[at] = tag | u64::from(number);
+        self.table[at] = hash | u64::from(number);
         Put::New(number)
     }
 
@@ -153,6 +147,7 @@ impl Store {
     }
 
     /// Doubles the table. Returns false if there is no room.
+    #[cold]
     fn grow(&mut self, room: usize) -> bool {
         let size = self.table.len() * 2;
         let mut table = Vec::new();
@@ -161,14 +156,12 @@ impl Store {
             return false;
         }
         table.resize(size, u64::MAX);
-        // The table lacks the low bits of the hash, so the hash is computed again.
-        for number in 0..self.len {
-            let hash = hash(self.get(number));
-            let mut at = hash as usize & (size - 1);
+        for &entry in self.table.iter().filter(|entry| **entry != u64::MAX) {
+            let mut at = home(entry & HASH_BITS, size);
             while table[at] != u64::MAX {
                 at = (at + 1) & (size - 1);
             }
-            table[at] = hash & 0xffff_ffff_0000_0000 | u64::from(number);
+            table[at] = entry;
         }
         self.table = table;
         true

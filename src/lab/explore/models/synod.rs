@@ -40,97 +40,117 @@ pub(super) const MODEL: Model = Model {
 const MESSAGES: [&str; 4] = ["Prepare", "Promise", "Accept", "Accepted"];
 
 struct Synod {
-    proposers: usize,
-    acceptors: usize,
     layout: Layout,
-    /// The messages in flight, for each proposer and acceptor. A promise is 1 + the proposal that it reports;
-    /// an accept or accepted message is 1 + the value.
-    flying: [Vec<Field>; 4],
-    /// The promise received, for each proposer and acceptor, coded in the same way.
-    promises: Vec<Field>,
-    votes: Vec<Field>,
-    accepting: Vec<Field>,
-    decided: Vec<Field>,
-    /// For each acceptor: the highest ballot promised, and the proposal accepted (0 for none, otherwise 1 +
-    /// ballot · proposers + value).
-    promised: Vec<Field>,
-    accepted: Vec<Field>,
+    proposers: Vec<Proposer>,
+    acceptors: Vec<Acceptor>,
+}
+
+struct Proposer {
+    /// Its ballot, from 1, which is also its own value.
+    ballot: u64,
+    accepting: Field,
+    decided: Field,
+    /// One for each acceptor.
+    links: Vec<Link>,
+}
+
+struct Acceptor {
+    /// The highest ballot promised.
+    promised: Field,
+    /// The proposal accepted: 0 for none, otherwise (ballot - 1) · proposers + value.
+    accepted: Field,
+}
+
+/// The exchange between a proposer and an acceptor.
+struct Link {
+    /// The action that delivers its first message. Those of the other messages follow it.
+    action: Action,
+    /// The messages in flight; 0 for none. A promise is 1 + the proposal that it reports, and an accept or accepted
+    /// message is its value.
+    flying: [Field; 4],
+    /// The promise that the proposer has received, coded in the same way.
+    promise: Field,
+    /// Whether the proposer has received an accepted message.
+    vote: Field,
 }
 
 impl Synod {
     fn new(constants: &Constants) -> Self {
-        let (proposers, acceptors) = (constants.get("proposers") as usize, constants.get(ACCEPTORS) as usize);
-        let mut layout = Layout::default();
-        let (pairs, values) = (proposers * acceptors, proposers as u64);
-        let proposals = values * values;
-        Self {
-            proposers,
-            acceptors,
-            flying: [1, 1 + proposals, values, values].map(|most| layout.fields(pairs, most)),
-            promises: layout.fields(pairs, 1 + proposals),
-            votes: layout.fields(pairs, 1),
-            accepting: layout.fields(proposers, 1),
-            decided: layout.fields(proposers, values),
-            promised: layout.fields(acceptors, values),
-            accepted: layout.fields(acceptors, proposals),
-            layout,
+        let (values, acceptors) =
+            (u64::from(constants.get("proposers")), u64::from(constants.get(ACCEPTORS)));
+        let (mut layout, proposals) = (Layout::default(), values * values);
+        let proposer = |proposer: u64| {
+            let link = |acceptor: u64| Link {
+                action: proposer << 8 | acceptor << 16,
+                flying: [1, 1 + proposals, values, values].map(|most| layout.field(most)),
+                promise: layout.field(1 + proposals),
+                vote: layout.field(1),
+            };
+            let links = (0..acceptors).map(link).collect();
+            Proposer {
+                ballot: proposer + 1,
+                accepting: layout.field(1),
+                decided: layout.field(values),
+                links,
+            }
+        };
+        let proposers = (0..values).map(proposer).collect();
+        let acceptor = |_| Acceptor { promised: layout.field(values), accepted: layout.field(proposals) };
+        let acceptors = (0..acceptors).map(acceptor).collect();
+        Self { layout, proposers, acceptors }
+    }
+
+    fn deliver_to_acceptor(
+        &self,
+        state: &[u64],
+        acceptor: &Acceptor,
+        ballot: u64,
+        link: &Link,
+        out: &mut Next,
+    ) {
+        let [prepare, promise, accept, accepted] = &link.flying;
+        if prepare.is_set(state) && ballot > acceptor.promised.get(state) {
+            let next = out.step(link.action, state);
+            prepare.set(next, 0);
+            promise.set(next, 1 + acceptor.accepted.get(state));
+            acceptor.promised.set(next, ballot);
+        }
+        if accept.is_set(state) && ballot >= acceptor.promised.get(state) {
+            let (next, value) = (out.step(link.action + 2, state), accept.get(state));
+            accept.set(next, 0);
+            accepted.set(next, value);
+            acceptor.promised.set(next, ballot);
+            acceptor.accepted.set(next, (ballot - 1) * self.proposers.len() as u64 + value);
         }
     }
 
-    const fn at(&self, proposer: usize, acceptor: usize) -> usize {
-        proposer * self.acceptors + acceptor
-    }
-
-    fn deliver_to_acceptor(&self, state: &[u64], proposer: usize, acceptor: usize, out: &mut Next) {
-        let (place, ballot) = (self.at(proposer, acceptor), proposer as u64 + 1);
-        let name = (proposer as u64) << 8 | (acceptor as u64) << 16;
-        let promised = self.promised[acceptor].get(state);
-        let [prepare, promise, accept, accepted] = &self.flying;
-        if prepare[place].get(state) == 1 && ballot > promised {
-            let next = out.step(name, state);
-            prepare[place].set(next, 0);
-            promise[place].set(next, 1 + self.accepted[acceptor].get(state));
-            self.promised[acceptor].set(next, ballot);
-        }
-        let value = accept[place].get(state);
-        if value != 0 && ballot >= promised {
-            let next = out.step(2 | name, state);
-            accept[place].set(next, 0);
-            accepted[place].set(next, value);
-            self.promised[acceptor].set(next, ballot);
-            self.accepted[acceptor].set(next, (ballot - 1) * self.proposers as u64 + value);
-        }
-    }
-
-    fn deliver_to_proposer(&self, state: &[u64], proposer: usize, acceptor: usize, out: &mut Next) {
-        let place = self.at(proposer, acceptor);
-        let name = (proposer as u64) << 8 | (acceptor as u64) << 16;
-        let [_, promise, accept, accepted] = &self.flying;
-        let all = || (0..self.acceptors).map(|acceptor| self.at(proposer, acceptor));
-        let prior = promise[place].get(state);
-        if prior != 0 {
-            let next = out.step(1 | name, state);
-            promise[place].set(next, 0);
-            self.promises[place].set(next, prior);
-            let told = all().filter(|place| self.promises[*place].get(next) != 0).count();
-            if self.accepting[proposer].get(next) == 0 && told > self.acceptors / 2 {
-                self.accepting[proposer].set(next, 1);
+    fn deliver_to_proposer(&self, state: &[u64], proposer: &Proposer, link: &Link, out: &mut Next) {
+        let [_, promise, _, accepted] = &link.flying;
+        let (links, half) = (|| proposer.links.iter(), self.acceptors.len() / 2);
+        if promise.is_set(state) {
+            let next = out.step(link.action + 1, state);
+            promise.set(next, 0);
+            link.promise.set(next, promise.get(state));
+            if !proposer.accepting.is_set(next)
+                && links().filter(|link| link.promise.is_set(next)).count() > half
+            {
+                proposer.accepting.set(next, 1);
                 // The value of the highest proposal reported, or the proposer's own value if there is none.
-                let highest = all().map(|place| self.promises[place].get(next)).max().unwrap_or(0);
-                let value = match highest {
-                    0 | 1 => proposer as u64 + 1,
-                    proposal => (proposal - 2) % self.proposers as u64 + 1,
+                let value = match links().map(|link| link.promise.get(next)).max().unwrap_or(0) {
+                    0 | 1 => proposer.ballot,
+                    proposal => (proposal - 2) % self.proposers.len() as u64 + 1,
                 };
-                all().for_each(|place| accept[place].set(next, value));
+                for Link { flying: [_, _, accept, _], .. } in links() {
+                    accept.set(next, value);
+                }
             }
         }
-        let value = accepted[place].get(state);
-        if value != 0 {
-            let next = out.step(3 | name, state);
-            accepted[place].set(next, 0);
-            self.votes[place].set(next, 1);
-            if all().filter(|place| self.votes[*place].get(next) == 1).count() > self.acceptors / 2 {
-                self.decided[proposer].set(next, value);
+        if accepted.is_set(state) {
+            let next = out.step(link.action + 3, state);
+            accepted.set(next, 0);
+            link.vote.set(next, 1);
+            if links().filter(|link| link.vote.is_set(next)).count() > half {
+                proposer.decided.set(next, accepted.get(state));
             }
         }
     }
@@ -143,14 +163,16 @@ impl System for Synod {
 
     fn initial(&mut self, out: &mut Next) {
         let next = out.step(0, &vec![0; self.width()]);
-        self.flying[0].iter().for_each(|prepare| prepare.set(next, 1));
+        for Link { flying: [prepare, ..], .. } in self.proposers.iter().flat_map(|proposer| &proposer.links) {
+            prepare.set(next, 1);
+        }
     }
 
     fn successors(&mut self, state: &[u64], out: &mut Next) {
-        for proposer in 0..self.proposers {
-            for acceptor in 0..self.acceptors {
-                self.deliver_to_acceptor(state, proposer, acceptor, out);
-                self.deliver_to_proposer(state, proposer, acceptor, out);
+        for proposer in &self.proposers {
+            for (link, acceptor) in proposer.links.iter().zip(&self.acceptors) {
+                self.deliver_to_acceptor(state, acceptor, proposer.ballot, link, out);
+                self.deliver_to_proposer(state, proposer, link, out);
             }
         }
     }
@@ -160,7 +182,8 @@ impl System for Synod {
     }
 
     fn noted(&mut self, state: &[u64]) -> u32 {
-        let decided = self.decided.iter().fold(0u32, |set, field| set | 1 << field.get(state)) & !1;
+        let decided =
+            self.proposers.iter().fold(0u32, |set, proposer| set | 1 << proposer.decided.get(state)) & !1;
         u32::from(decided.count_ones() > 1) | u32::from(decided != 0) << 1
     }
 
@@ -177,20 +200,20 @@ impl System for Synod {
 
     fn show(&self, state: &[u64], _lang: Lang) -> String {
         let mut messages = Vec::new();
-        for (fields, name) in self.flying.iter().zip(MESSAGES) {
-            for proposer in 0..self.proposers {
-                for acceptor in 0..self.acceptors {
-                    if fields[self.at(proposer, acceptor)].get(state) != 0 {
-                        messages.push(format!("{name}({}, {})", named('p', proposer), named('a', acceptor)));
+        for (kind, name) in MESSAGES.iter().enumerate() {
+            for (p, proposer) in self.proposers.iter().enumerate() {
+                for (a, link) in proposer.links.iter().enumerate() {
+                    if link.flying[kind].is_set(state) {
+                        messages.push(format!("{name}({}, {})", named('p', p), named('a', a)));
                     }
                 }
             }
         }
-        let decided = row(self.proposers, |p| match self.decided[p].get(state) as usize {
+        let decided = row(self.proposers.len(), |p| match self.proposers[p].decided.get(state) as usize {
             0 => "none".into(),
             value => named('v', value - 1),
         });
-        let promised = row(self.acceptors, |a| self.promised[a].get(state).to_string());
+        let promised = row(self.acceptors.len(), |a| self.acceptors[a].promised.get(state).to_string());
         format!("decided = {decided}, promised = {promised}, in flight = {}", sent(messages))
     }
 }
