@@ -31,10 +31,10 @@ type Run = fn() -> (f64, u64);
 /// The measurements: each has a name, a function that runs it, and the least ratio that its budget allows.
 const ROWS: [(&str, Run, Option<f64>); 5] = [
     ("raft-rs 0.7.0", in_loop::<RaftRs>, None),
-    ("Quorate's Raft in the same loop", in_loop::<QuorateRaft>, Some(4.0)),
+    ("Quorate's Raft in the same loop", in_loop::<QuorateRaft>, Some(4.5)),
     ("Quorate's simulator, nothing kept", || in_simulator(Kept::Nothing), None),
     ("Quorate's simulator, trace", || in_simulator(Kept::Trace), None),
-    ("Quorate's simulator, trace and checks", || in_simulator(Kept::TraceAndChecks), Some(1.4)),
+    ("Quorate's simulator, trace and checks", || in_simulator(Kept::TraceAndChecks), Some(1.6)),
 ];
 
 fn in_loop<E: Engine>() -> (f64, u64) {

@@ -195,6 +195,10 @@ impl Eventually for Answers {
         }
         Some(witness.about_clients())
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

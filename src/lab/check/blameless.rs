@@ -59,13 +59,18 @@ impl Property for Blameless {
         now: &Inspection<'_>,
         step: &Step<'_>,
     ) -> Option<Box<Witness>> {
-        self.last.resize(nodes.count(), None);
-        self.highest.resize(nodes.count(), Index(0));
-        self.lost.resize(nodes.count(), Index(0));
+        if self.last.is_empty() {
+            self.last.resize(nodes.count(), None);
+            self.highest.resize(nodes.count(), Index(0));
+            self.lost.resize(nodes.count(), Index(0));
+        }
         let (last, lost) = (self.last.get_mut(step.node.index())?, self.lost.get_mut(step.node.index())?);
         let highest = self.highest.get_mut(step.node.index())?;
         if step.booted && now.signed.is_empty() {
             *lost = *highest;
+        }
+        if now.signed.last() == last.as_ref() {
+            return None;
         }
         let mut new = now.signed.iter().rev().take_while(|vote| Some(*vote) != last.as_ref());
         let pair = new.find_map(|later| {

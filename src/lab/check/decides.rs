@@ -67,4 +67,8 @@ impl Eventually for Decides {
         let args = vec![("value", Arg::Op(command.op)), ("at", Arg::Wide(at.0 / 1_000))];
         Some(self.ground.stuck(nodes, what, args, None, self.since))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }

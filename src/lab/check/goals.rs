@@ -21,6 +21,11 @@ pub enum Wait {
 pub trait Eventually {
     /// The names of the property.
     fn word(&self) -> &'static PropertyWord;
+    /// A copy of its state. Without one, the runs of an outcome bar cannot start from a checkpoint.
+    #[doc(hidden)]
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        None
+    }
     /// Whether it depends on requests of clients, who retry only after some time.
     fn of_clients(&self) -> bool {
         false
@@ -29,6 +34,17 @@ pub trait Eventually {
     /// [`Self::wait`] may have changed.
     fn observe(&mut self, _nodes: &dyn Nodes, _step: &Step<'_>, _calm: bool) -> bool {
         false
+    }
+    /// The same as [`Self::observe`], given the state of the step's node.
+    #[doc(hidden)]
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        _now: &Inspection<'_>,
+        step: &Step<'_>,
+        calm: bool,
+    ) -> bool {
+        self.observe(nodes, step, calm)
     }
     /// Receives a call or an answer; `calm` is the time from which conditions no longer change.
     fn heard(&mut self, _heard: &Heard<'_>, _calm: Time) {}
@@ -48,6 +64,11 @@ pub trait Eventually {
 pub trait Sometimes {
     /// The names of the point.
     fn word(&self) -> &'static PropertyWord;
+    /// A copy of its state. Without one, the runs of an outcome bar cannot start from a checkpoint.
+    #[doc(hidden)]
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        None
+    }
     /// Examines the nodes after a step; `now` is the state of the node that took it. Returns whether the
     /// step reached the point.
     fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &Step<'_>) -> bool;

@@ -61,6 +61,10 @@ impl Eventually for Leads {
         let what = text!("The cluster has no working leader:");
         Some(self.ground.stuck(nodes, what, Vec::new(), None, self.since.map(|(_, epoch)| epoch)))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

@@ -74,6 +74,8 @@ pub use lock_for_each::LockForEach;
 pub use lock_granted::LockGranted;
 pub use log_matching::{LOG_MATCHING, LogMatching};
 pub use lost::{WRITES_KEPT, lost};
+#[doc(hidden)]
+pub use monitor::resume;
 pub use monitor::{LINEARIZABLE, Monitor};
 pub use mutual_exclusion::{MUTUAL_EXCLUSION, MutualExclusion};
 pub use no_fork::NoFork;

@@ -1,12 +1,16 @@
 //! Checks all properties of a run after every step, and records what becomes of each.
 
+mod resume;
+
+pub use resume::resume;
+
 use super::Property;
 use super::goals::{Calm, Eventually, Goals, Sometimes, Wait};
 use super::honest::OverHonest;
 use super::linear::{Clients, Fits, Model, SoFar};
 use crate::model::{
-    Evidence, Fate, NodeSet, PropertyKind, PropertyWord, Span, Standing, Stuck, Time, Undecided, Violation,
-    Witness,
+    Evidence, Fate, Inspection, NodeSet, PropertyKind, PropertyWord, Span, Standing, Stuck, Time, Undecided,
+    Violation, Witness,
 };
 use crate::sim::{Heard, Nodes, Observer, Step};
 use std::cell::Cell;
@@ -167,6 +171,20 @@ impl Monitor {
         self.standings.len() - 1
     }
 
+    /// Records the violation of the safety property at an index, and stops checking that property.
+    #[cold]
+    fn violate(&mut self, index: usize, step: &Step<'_>, witness: Witness) {
+        let Watched { place, property } = self.always.remove(index);
+        self.evidence = self.evidence.take().or_else(|| property.evidence());
+        self.standings[place].fate = Fate::Broken(self.violations.len());
+        self.violations.push(Violation {
+            property: property.word(),
+            at: step.at,
+            event: step.event,
+            witness,
+        });
+    }
+
     /// Checks all answers so far, after a client made a request or got an answer.
     fn fit(&mut self, heard: &Heard<'_>) {
         let Heard { at, event, place, operation } = *heard;
@@ -314,27 +332,32 @@ impl Observer for Monitor {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) {
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step);
+    }
+
+    fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
+        Some(self)
+    }
+
+    fn observe_inspected(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &Step<'_>) {
         self.pass(nodes, step.at);
-        let now = nodes.inspect(step.node);
-        let Self { always, violations, standings, evidence, .. } = self;
-        always.retain_mut(|Watched { place, property }| {
-            let Some(witness) = property.observe_inspected(nodes, &now, step) else { return true };
-            let word = property.word();
-            *evidence = evidence.take().or_else(|| property.evidence());
-            standings[*place].fate = Fate::Broken(violations.len());
-            violations.push(Violation { property: word, at: step.at, event: step.event, witness: *witness });
-            false
-        });
+        let mut index = 0;
+        while let Some(watched) = self.always.get_mut(index) {
+            match watched.property.observe_inspected(nodes, now, step) {
+                None => index += 1,
+                Some(witness) => self.violate(index, step, *witness),
+            }
+        }
         let calm = step.at >= self.calm.from;
         let mut stirred = false;
         for awaited in &mut self.eventually {
-            stirred |= awaited.goal.observe(nodes, step, calm);
+            stirred |= awaited.goal.observe_inspected(nodes, now, step, calm);
         }
         if stirred {
             self.look(step.at, step.event, Some(step.node));
         }
         self.sometimes.retain_mut(|Watched { place, property }| {
-            let reached = property.observe(nodes, &now, step);
+            let reached = property.observe(nodes, now, step);
             if reached {
                 let node = Some(step.node);
                 self.standings[*place].fate = Fate::True { at: step.at, event: step.event, node };

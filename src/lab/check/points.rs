@@ -76,6 +76,10 @@ impl Sometimes for Point {
     fn observe(&mut self, _nodes: &dyn Nodes, now: &Inspection<'_>, step: &Step<'_>) -> bool {
         (self.reached)(now, step)
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
+    }
 }
 
 /// After the first leader, another node leads in a later epoch.
@@ -96,6 +100,10 @@ impl Sometimes for LeaderReplaced {
         let (epoch, node) = *self.first.get_or_insert((now.epoch, step.node));
         epoch < now.epoch && node != step.node
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
+    }
 }
 
 /// Two nodes propose in different ballots at the same time.
@@ -113,6 +121,10 @@ impl Sometimes for Contended {
         let others = up.iter().filter(|node| *node != step.node);
         let mut theirs = others.filter_map(|node| nodes.inspect(node).proposed);
         theirs.any(|(other, _)| other != ballot)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
     }
 }
 
@@ -140,6 +152,10 @@ impl Sometimes for KnownToAll {
         }
         who.len() == nodes.count()
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 /// A client gets an answer.
@@ -158,6 +174,10 @@ impl Sometimes for Answered {
     fn heard(&mut self, heard: &Heard<'_>) -> Option<NodeId> {
         let answer = heard.operation.returned.filter(|(.., outcome)| *outcome != Outcome::Unknown);
         answer.map(|(_, node, _)| node)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
     }
 }
 

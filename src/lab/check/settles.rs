@@ -71,4 +71,8 @@ impl Eventually for Settles {
         // A voter in doubt may hold up clients.
         Some(witness.about_lagging(NodeSet::only(voter)).about_clients())
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }

@@ -2,7 +2,7 @@
 
 use super::goals::{Eventually, Wait};
 use super::lack::Ground;
-use crate::model::{Arg, Index, NodeId, NodeSet, PropertyWord, Time, Witness};
+use crate::model::{Arg, Index, Inspection, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
 /// Every honest node of a set that is up learns what is decided.
@@ -57,8 +57,20 @@ impl Eventually for Spreads {
         &WORD
     }
 
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>, _calm: bool) -> bool {
-        self.reached.resize(nodes.count(), Index(0));
+    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>, calm: bool) -> bool {
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step, calm)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+        _calm: bool,
+    ) -> bool {
+        if self.reached.is_empty() {
+            self.reached.resize(nodes.count(), Index(0));
+        }
         let Some(reached) = self.reached.get_mut(step.node.index()) else { return false };
         if step.booted && *reached > Index(0) {
             // The node has lost what it had applied in memory.
@@ -68,7 +80,7 @@ impl Eventually for Spreads {
             self.followed.1 = step.at;
         }
         // Slots in a snapshot are not decided one by one at this node.
-        let snapshot = nodes.inspect(step.node).log.map_or(Index(0), |log| log.base().index);
+        let snapshot = now.log.map_or(Index(0), |log| log.base().index);
         let skipped = (snapshot > Index(0)).then_some(snapshot);
         let Some(slot) = step.decided.iter().map(|(slot, _)| *slot).chain(skipped).max() else {
             return step.booted;
@@ -121,6 +133,10 @@ impl Eventually for Spreads {
             witness.cells = missing.iter().map(|node| (node, slot)).collect();
         }
         Some(witness.about_lagging(missing))
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
     }
 }
 

@@ -60,6 +60,14 @@ impl fmt::Debug for NodeId {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct NodeSet(u128);
 
+/// Returns `1 << index`. It shifts only 64 bits, because a variable shift of 128 bits is a function call in wasm.
+#[inline]
+const fn bit(index: u8) -> u128 {
+    debug_assert!(index < 128);
+    let bit = (1u64 << (index % 64)) as u128;
+    if index < 64 { bit } else { bit << 64 }
+}
+
 impl NodeSet {
     /// The empty set.
     pub const EMPTY: Self = Self(0);
@@ -67,13 +75,13 @@ impl NodeSet {
     /// All nodes of a cluster of `count`.
     #[must_use]
     pub const fn full(count: usize) -> Self {
-        Self((1u128 << count) - 1)
+        Self(bit(count as u8) - 1)
     }
 
     /// The set with this node as its only member.
     #[must_use]
     pub const fn only(node: NodeId) -> Self {
-        Self(1u128 << node.0)
+        Self(bit(node.0))
     }
 
     /// The set whose members are the bits of `bits`.
@@ -91,21 +99,22 @@ impl NodeSet {
     /// Adds a node. Returns whether it was new.
     pub const fn insert(&mut self, node: NodeId) -> bool {
         let before = self.0;
-        self.0 |= 1u128 << node.0;
+        self.0 |= bit(node.0);
         self.0 != before
     }
 
     /// Removes a node. Returns whether it was a member.
     pub const fn remove(&mut self, node: NodeId) -> bool {
         let before = self.0;
-        self.0 &= !(1u128 << node.0);
+        self.0 &= !bit(node.0);
         self.0 != before
     }
 
     /// Whether the node is a member.
     #[must_use]
     pub const fn contains(self, node: NodeId) -> bool {
-        self.0 >> node.0 & 1 == 1
+        let half = if node.0 < 64 { self.0 as u64 } else { (self.0 >> 64) as u64 };
+        half >> (node.0 % 64) & 1 == 1
     }
 
     /// The number of members.

@@ -346,11 +346,21 @@ impl<P: Protocol> Effects<P> {
     /// After two million effects of one step, so that an endless loop does not fill the memory.
     #[inline]
     pub fn push(&mut self, effect: Effect<P>) {
+        // After a loop, the compiler knows that there is room, and builds the effect in place.
+        while self.list.len() == self.list.capacity() {
+            self.grow();
+        }
+        self.list.push(effect);
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn grow(&mut self) {
         assert!(
             self.list.len() < 1 << 21,
             "two million effects in one step, which suggests an infinite loop"
         );
-        self.list.push(effect);
+        self.list.reserve_exact(self.list.len().max(16));
     }
 
     /// The effects added so far.

@@ -107,8 +107,10 @@ impl Rule {
 
     /// The node in whose name an instance acts: itself, unless it is a twin.
     #[must_use]
+    #[inline]
     pub fn identity(&self, node: NodeId) -> NodeId {
-        self.twins().find(|(_, twin)| *twin == node).map_or(node, |(original, _)| original)
+        let twin = node.index().checked_sub(self.originals());
+        twin.and_then(|twin| self.parts.twins.get(twin)).copied().unwrap_or(node)
     }
 
     /// The [identities](Self::identity) of some instances.
@@ -368,6 +370,25 @@ impl Rule {
     pub fn quorum_value<V: Copy + Ord + Default>(&self, phase: Phase, values: &[V]) -> V {
         let own = self.own_value(phase, values);
         self.next().map_or(own, |next| own.min(next.quorum_value(phase, values)))
+    }
+
+    /// The [quorum value](Self::quorum_value), if it is greater than `known`. Usually it is not, and one count shows that.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn quorum_value_above<V: Copy + Ord + Default>(
+        &self,
+        phase: Phase,
+        values: &[V],
+        known: V,
+    ) -> Option<V> {
+        let ahead = values
+            .iter()
+            .zip(self.weights())
+            .map(|(value, weight)| u32::from(*value > known) * u32::from(*weight));
+        if self.other(phase).is_none() && Weight(ahead.sum()) < self.threshold(phase) {
+            return None;
+        }
+        Some(self.quorum_value(phase, values)).filter(|value| *value > known)
     }
 
     /// The weight needed for a [quorum value](Self::quorum_value) of `least`; without votes, the number of nodes that

@@ -108,11 +108,8 @@ impl Core {
             files: Vec::new(),
             plan: Arc::clone(&plan),
         };
-        for (which, fault) in plan.faults.iter().enumerate() {
-            core.queue.push(fault.from, Event::Fault { which: which as u16, opens: true });
-            if let Some(until) = fault.until {
-                core.queue.push(until, Event::Fault { which: which as u16, opens: false });
-            }
+        for which in 0..plan.faults.len() as u16 {
+            core.schedule_fault(which);
         }
         for (which, hand) in plan.interventions.iter().enumerate() {
             // Interventions on messages are applied when the messages are sent.
@@ -135,6 +132,15 @@ impl Core {
             }
         }
         core
+    }
+
+    /// Schedules the start and the end of a fault of the plan.
+    pub(super) fn schedule_fault(&mut self, which: u16) {
+        let (fault, rank) = (&self.plan.faults[usize::from(which)], 2 * u32::from(which));
+        self.queue.push_ranked(fault.from, rank, Event::Fault { which, opens: true });
+        if let Some(until) = fault.until {
+            self.queue.push_ranked(until, rank + 1, Event::Fault { which, opens: false });
+        }
     }
 
     /// The number of things that wait: events in the queue, events for paused nodes, and
@@ -240,8 +246,8 @@ impl Core {
     /// Whether an event that has come up really takes place. A timer may have been postponed,
     /// and a crash ends a write.
     #[inline]
-    pub(super) fn is_due(&mut self, event: Event) -> bool {
-        match event {
+    pub(super) fn is_due(&mut self, event: &Event) -> bool {
+        match *event {
             Event::Timer { node, code } => self.timer_fires(node, code),
             Event::Retry { client } => self.is_overdue(client),
             Event::Written { node, life } => self.hosts[node.index()].lives == life,

@@ -61,7 +61,7 @@ pub use timeline::{Cluster, EVENTS_MAX, Moment, Progress, Timeline};
 pub use trace::Trace;
 #[doc(hidden)]
 pub use transit::Transit;
-#[doc(hidden)]
-pub use world::Continuation;
 pub use world::World;
+#[doc(hidden)]
+pub use world::{Continuation, Head};
 pub use writes::Writes;

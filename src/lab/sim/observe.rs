@@ -138,6 +138,16 @@ pub struct Heard<'a> {
 pub trait Observer {
     /// Examines the nodes after a step.
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>);
+    /// The same as [`Self::observe`], given the state of the step's node, which the simulator has already inspected.
+    #[doc(hidden)]
+    fn observe_inspected(&mut self, nodes: &dyn Nodes, _now: &Inspection<'_>, step: &Step<'_>) {
+        self.observe(nodes, step);
+    }
+    /// The observer itself, if it allows downcasting.
+    #[doc(hidden)]
+    fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
+        None
+    }
     /// Called at the time `at`, just before a client is answered, so that deadlines that have
     /// passed count as missed.
     fn pass(&mut self, _nodes: &dyn Nodes, _at: Time) {}

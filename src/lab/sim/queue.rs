@@ -6,21 +6,18 @@ use std::collections::{BinaryHeap, VecDeque};
 
 /// The time of an event (64 bits), its place in the order of scheduling, which breaks ties (32), and its slot
 /// in the slab (32). As a single number, keys compare in one step.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-struct Key(u128);
+type Key = u128;
 
-impl Key {
-    const fn new(at: Time, seq: u32, slot: u32) -> Self {
-        Self((at.0 as u128) << 64 | (seq as u128) << 32 | slot as u128)
-    }
+const fn key(at: Time, seq: u32, slot: u32) -> Key {
+    (at.0 as u128) << 64 | (seq as u128) << 32 | slot as u128
+}
 
-    const fn at(self) -> Time {
-        Time((self.0 >> 64) as u64)
-    }
+const fn time_of(key: Key) -> Time {
+    Time((key >> 64) as u64)
+}
 
-    const fn slot(self) -> u32 {
-        self.0 as u32
-    }
+const fn slot_of(key: Key) -> u32 {
+    key as u32
 }
 
 /// A priority queue ordered by time, then by order of scheduling.
@@ -40,7 +37,9 @@ pub struct Queue<E> {
     seq_ahead: u32,
 }
 
-/// The first number of ordinary events; smaller ones are for events scheduled ahead.
+/// The first number of ranked events; smaller ones are for events scheduled ahead.
+const SEQ_RANKED: u32 = 1 << 29;
+/// The first number of ordinary events.
 const SEQ_FIRST: u32 = 1 << 30;
 
 impl<E: Copy> Queue<E> {
@@ -68,7 +67,7 @@ impl<E: Copy> Queue<E> {
     /// Not inlined, so that [`Self::push`] is, and builds the event in its slot.
     #[inline(never)]
     fn schedule(&mut self, at: Time, slot: u32) {
-        let key = Key::new(at, self.seq, slot);
+        let key = key(at, self.seq, slot);
         if at == self.now && self.immediate.back().is_none_or(|last| *last < key) {
             self.immediate.push_back(key);
         } else {
@@ -79,9 +78,21 @@ impl<E: Copy> Queue<E> {
 
     /// Schedules an event before all events of the same time that were scheduled with [`Self::push`].
     pub fn push_ahead(&mut self, at: Time, event: E) {
-        let key = Key::new(at, self.seq_ahead, self.store(event));
+        let key = key(at, self.seq_ahead, self.store(event));
         self.heap.push(Reverse(key));
         self.seq_ahead += 1;
+    }
+
+    /// Schedules an event after those of the same time that are scheduled ahead, and before the ordinary ones. Its `rank`
+    /// breaks ties, so its position does not depend on when it is scheduled.
+    pub(super) fn push_ranked(&mut self, at: Time, rank: u32, event: E) {
+        let key = key(at, SEQ_RANKED + rank, self.store(event));
+        self.heap.push(Reverse(key));
+    }
+
+    /// Removes the events that match, all of which must be ranked. Their slots are not used again.
+    pub(super) fn cancel_ranked(&mut self, matches: impl Fn(&E) -> bool) {
+        self.heap.retain(|Reverse(key)| !matches(&self.slab[slot_of(*key) as usize]));
     }
 
     /// Puts an event into the slab, and returns its slot.
@@ -101,21 +112,33 @@ impl<E: Copy> Queue<E> {
 
     /// Removes and returns the next event with its time.
     pub fn pop(&mut self) -> Option<(Time, E)> {
-        let key = self.first()?;
+        self.pop_until(Time(u64::MAX)).map(|(at, event)| (at, *event))
+    }
+
+    /// Removes and returns the next event with its time, unless that is after `until`.
+    #[inline]
+    pub(super) fn pop_until(&mut self, until: Time) -> Option<(Time, &E)> {
+        let slot = self.release_next(until)?;
+        Some((self.now, &self.slab[slot as usize]))
+    }
+
+    /// Frees the slot of the next event, and returns it.
+    fn release_next(&mut self, until: Time) -> Option<u32> {
+        let key = self.first().filter(|key| time_of(*key) <= until)?;
         if self.immediate.front() == Some(&key) {
             self.immediate.pop_front();
         } else {
             self.heap.pop();
         }
-        self.now = key.at();
-        self.free.push(key.slot());
-        Some((key.at(), self.slab[key.slot() as usize]))
+        self.now = time_of(key);
+        self.free.push(slot_of(key));
+        Some(slot_of(key))
     }
 
     /// The time of the next event.
     #[must_use]
     pub fn next_at(&self) -> Option<Time> {
-        self.first().map(Key::at)
+        self.first().map(time_of)
     }
 
     fn first(&self) -> Option<Key> {
@@ -179,6 +202,20 @@ mod tests {
         let order: String = std::iter::from_fn(|| queue.pop().map(|(_, event)| event)).collect();
         assert_eq!(order, "bcdefg");
         assert!(queue.is_empty());
+    }
+
+    #[test]
+    fn ranked_events_keep_their_position_when_they_are_rescheduled() {
+        let mut queue = Queue::new();
+        queue.push_ranked(Time(9), 0, 'b');
+        queue.push_ranked(Time(5), 1, 'c');
+        queue.push(Time(5), 'd');
+        queue.push_ahead(Time(5), 'a');
+        queue.cancel_ranked(|event| *event == 'b');
+        queue.push_ranked(Time(5), 0, 'b');
+        assert_eq!(queue.pop_until(Time(4)), None);
+        let order: String = std::iter::from_fn(|| queue.pop().map(|(_, event)| event)).collect();
+        assert_eq!(order, "abcd");
     }
 
     #[test]

@@ -4,8 +4,9 @@
 //! is added on one link therefore leaves the delays of all other links and all time-outs as they were.
 
 use crate::model::{Span, SpanRange};
-use rand_core::{Rng, SeedableRng};
-use rand_xoshiro::Xoshiro256PlusPlus;
+
+/// 2^64 divided by the golden ratio.
+const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// A source of randomness in the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,8 +29,20 @@ pub enum Force {
 }
 
 /// A stream of random numbers that is the same on every target.
+///
+/// This is xoshiro256++ (Blackman and Vigna), seeded with SplitMix64. Every message and timer seeds a stream and draws only
+/// a number or two, so seeding has to be inlined.
 #[derive(Clone, Debug)]
-pub struct Stream(Xoshiro256PlusPlus);
+pub struct Stream([u64; 4]);
+
+/// The `nth` output of SplitMix64, from 1.
+#[inline]
+const fn split_mix(seed: u64, nth: u64) -> u64 {
+    let word = seed.wrapping_add(GOLDEN.wrapping_mul(nth));
+    let word = (word ^ word >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let word = (word ^ word >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
+    word ^ word >> 31
+}
 
 impl Stream {
     /// The stream of a force at a place (a link, a node's timer, a client) for the `count`th draw there.
@@ -37,13 +50,16 @@ impl Stream {
     #[inline]
     pub fn of(seed: u64, force: Force, place: u32, count: u32) -> Self {
         let place = u64::from(force as u8) << 56 ^ u64::from(place) << 32 ^ u64::from(count);
-        Self(Xoshiro256PlusPlus::seed_from_u64(seed ^ place.wrapping_mul(0x9e37_79b9_7f4a_7c15)))
+        let seed = seed ^ place.wrapping_mul(GOLDEN);
+        Self([split_mix(seed, 1), split_mix(seed, 2), split_mix(seed, 3), split_mix(seed, 4)])
     }
 
     /// 64 random bits.
     #[inline]
     pub fn bits(&mut self) -> u64 {
-        self.0.next_u64()
+        let [a, b, c, d] = self.0;
+        self.0 = [a ^ b ^ d, a ^ b ^ c, a ^ c ^ b << 17, (b ^ d).rotate_left(45)];
+        a.wrapping_add(d).rotate_left(23).wrapping_add(a)
     }
 
     /// A random whole number below `bound`; 0 if `bound` is 0.
@@ -92,6 +108,14 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn the_generators_match_their_reference_implementations() {
+        let mut stream = Stream([1, 2, 3, 4]);
+        let expected = [41_943_041, 58_720_359, 3_588_806_011_781_223, 3_591_011_842_654_386];
+        assert_eq!([(); 4].map(|()| stream.bits()), expected);
+        assert_eq!([1, 2].map(|nth| split_mix(0, nth)), [0xe220_a839_7b1d_cdaf, 0x6e78_9e6a_a1b9_65f4]);
     }
 
     #[test]

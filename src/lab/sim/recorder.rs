@@ -43,8 +43,18 @@ pub struct Recorder {
     pub(super) erased_cells: Vec<Cell>,
     /// The changes of the nodes' write paths, in order.
     pub(super) paths: Vec<PathChange>,
-    /// The last write path and lock of each node, with what determines its quorum rule.
-    pub(super) paths_now: Vec<(WritePath, Option<u32>, InForce, u8)>,
+    /// The latest state of each node that `paths` has recorded.
+    pub(super) paths_now: Vec<PathState>,
+}
+
+/// What determines a [`PathChange`]. It is compared after every step.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct PathState {
+    /// `None` for [`WritePath::QUORUM`], so that protocols that never have another path compare nothing.
+    pub(super) path: Option<WritePath>,
+    pub(super) lock: Option<u32>,
+    pub(super) in_force: InForce,
+    pub(super) file: u8,
 }
 
 impl Recorder {
@@ -70,6 +80,21 @@ impl Recorder {
             Record::new(envelope.sent, envelope.from, sends).about(envelope.name()),
             envelope.brief.code,
         )
+    }
+
+    /// Records that a node's write path, lock or quorum rule has changed.
+    #[cold]
+    pub(super) fn change_path(&mut self, at: Time, node: NodeId, now: &PathState, rule: Rule) {
+        self.paths_now.resize(self.paths_now.len().max(node.index() + 1), *now);
+        self.paths_now[node.index()] = *now;
+        self.paths.push(PathChange {
+            at,
+            event: self.event,
+            node,
+            path: now.path.unwrap_or(WritePath::QUORUM),
+            rule,
+            lock: now.lock,
+        });
     }
 
     /// Records that a message arrives.

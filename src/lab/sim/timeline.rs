@@ -16,7 +16,7 @@ use super::observe::{Gathered, Nodes, Observer};
 use super::plan::Plan;
 use super::recorder::{PathChange, Recorder};
 use super::trace::Trace;
-use super::world::{Continuation, Continued, World};
+use super::world::{Continuation, Continued, Head, World};
 use crate::model::picture::Card;
 use crate::model::{
     Cell, Evidence, Field, Forgery, Log, NodeId, NodeSet, PropertyWord, Protocol, Span, Spec, Standing,
@@ -201,6 +201,16 @@ pub trait Cluster {
     fn continuation(&self) -> Option<Box<dyn Continuation>> {
         None
     }
+
+    /// The state at the last event computed, for `check::resume`; `None` for a recording or a finished run.
+    #[doc(hidden)]
+    fn head(&mut self) -> Option<Head<'_>> {
+        None
+    }
+
+    /// Stores fewer checkpoints, which speeds up a run that nobody will watch.
+    #[doc(hidden)]
+    fn thin_checkpoints(&mut self) {}
 
     /// See [`Observer::take_goals`].
     #[doc(hidden)]
@@ -607,6 +617,14 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn continuation(&self) -> Option<Box<dyn Continuation>> {
         Some(Box::new(Continued(self.head.clone(), self.computed())))
+    }
+
+    fn head(&mut self) -> Option<Head<'_>> {
+        self.memo.is_none().then(|| Head::new(&mut self.head, &mut self.recorder))
+    }
+
+    fn thin_checkpoints(&mut self) {
+        self.spacing = self.spacing.max(QUORUMS_BACK);
     }
 
     fn take_goals(&self, is_wanted: &dyn Fn(&PropertyWord) -> bool, calm: Time) -> Option<Box<dyn Observer>> {

@@ -186,7 +186,11 @@ impl Trace {
 
     /// All records of one kind, with their indices.
     pub fn of_kind(&self, kind: Kind) -> impl Iterator<Item = (usize, &Record)> {
-        self.select(0..usize::MAX, &[kind], &[]).into_iter().map(|place| (place, &self.records[place]))
+        let mut found = Vec::new();
+        for places in self.stretches(0..usize::MAX, &Sieve::of(&[kind])) {
+            found.extend(places.clone().zip(&self.records[places]).filter(|(_, record)| record.kind == kind));
+        }
+        found.into_iter()
     }
 
     /// Makes room for twice the number of records that a long run is expected to reach, as it may get busier.

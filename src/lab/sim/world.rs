@@ -6,12 +6,14 @@
 mod continuation;
 mod effects;
 mod faults;
+mod head;
 mod liars;
 mod nodes;
 mod quorums;
 
 pub use continuation::Continuation;
 pub(super) use continuation::Continued;
+pub use head::Head;
 
 use super::core::{Core, Event};
 use super::faults::Intervention;
@@ -20,12 +22,12 @@ use super::network::Envelope;
 use super::observe::{Nodes, Step};
 use super::plan::Plan;
 use super::record::{Detail, Loss, Record, Vain};
-use super::recorder::{PathChange, Recorder};
+use super::recorder::{PathState, Recorder};
 use super::writes::Writes;
 use crate::model::picture::Card;
 use crate::model::{
     Command, Durable, Effect, Effects, Gathering, Input, Inspection, Key, NodeId, NodeSet, Op, Protocol,
-    RequestId, Span, Time, TimerKind, Tone, Turn,
+    RequestId, Span, Time, TimerKind, Tone, Turn, WritePath,
 };
 use std::sync::Arc;
 
@@ -309,10 +311,9 @@ impl<P: Protocol> World<P> {
     fn next_event(&mut self, until: Time) -> Option<Event> {
         // Queue entries of postponed timers are no events.
         loop {
-            self.core.queue.next_at().filter(|at| *at <= until)?;
-            let (at, event) = self.core.queue.pop()?;
+            let (at, &event) = self.core.queue.pop_until(until)?;
             self.core.now = at;
-            if self.core.is_due(event) {
+            if self.core.is_due(&event) {
                 return Some(event);
             }
         }
@@ -437,8 +438,9 @@ impl<P: Protocol> World<P> {
         }
         self.core.network.echoes = envelope.copy;
         self.core.network.take(slot);
+        let from = self.identity(from);
         let Some(message) = self.messages[slot as usize].take() else { return };
-        self.input(to, Input::Message { from: self.identity(from), message }, recorder);
+        self.input(to, Input::Message { from, message }, recorder);
         self.core.network.echoes = false;
     }
 
@@ -464,6 +466,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// A node, and the surroundings of its next step.
+    #[inline]
     fn turn_of(&mut self, node: NodeId) -> (&mut Replica<P>, Turn<'_, P>) {
         let (me, now) = (self.identity(node), self.core.local_now(node));
         (&mut self.replicas[node.index()], Turn { me, config: &*self.config, now, out: &mut self.out })
@@ -498,26 +501,19 @@ impl<P: Protocol> World<P> {
     }
 
     /// Records the node's write path, quorum rule and lock, if any of them has changed.
-    fn note_path(&self, node: NodeId, recorder: &mut Recorder) {
+    #[inline]
+    fn note_path(&self, node: NodeId, inspection: &Inspection<'_>, recorder: &mut Recorder) {
         if recorder.trace.is_none() {
             return;
         }
         let (state, core) = (self.node(node), &self.core);
         let key = core.plan.clients.first().map_or(Key(0), |client| client.key);
         let path = state.write_path(&self.config, self.identity(node), key, core.local_now(node));
-        let lock = state.inspect().lease.filter(|lease| !lease.over).map(|lease| lease.token);
-        let now = (path, lock, state.in_force(), core.file);
+        let lock = inspection.lease.filter(|lease| !lease.over).map(|lease| lease.token);
+        let path = (path != WritePath::QUORUM).then_some(path);
+        let now = PathState { path, lock, in_force: state.in_force(), file: core.file };
         if recorder.paths_now.get(node.index()) != Some(&now) {
-            recorder.paths_now.resize(recorder.paths_now.len().max(node.index() + 1), now);
-            recorder.paths_now[node.index()] = now;
-            recorder.paths.push(PathChange {
-                at: core.now,
-                event: recorder.event,
-                node,
-                path,
-                rule: self.rule_of(node),
-                lock,
-            });
+            recorder.change_path(core.now, node, &now, self.rule_of(node));
         }
     }
 
@@ -525,17 +521,16 @@ impl<P: Protocol> World<P> {
     fn stepped(&mut self, node: NodeId, booted: bool, recorder: Option<&mut Recorder>) {
         let Some(recorder) = recorder else { return };
         let at = self.core.now;
-        let replica = &mut self.replicas[node.index()];
-        let Inspection { role, epoch, leads, level, .. } = replica.state.inspect();
+        let replica = &self.replicas[node.index()];
+        let inspection = replica.state.inspect();
+        let Inspection { role, epoch, leads, level, .. } = inspection;
         if replica.seen != (role, epoch, leads) || booted {
-            replica.seen = (role, epoch, leads);
             recorder.push(Record::new(at, node, Detail::Role { role, epoch, leads }));
         }
         if let Some(level) = level.filter(|_| replica.level != level) {
-            replica.level = Some(level);
             recorder.push(Record::new(at, node, Detail::Level { level }));
         }
-        self.note_path(node, recorder);
+        self.note_path(node, &inspection, recorder);
         if let Some(observer) = &mut recorder.observer {
             let step = Step {
                 at,
@@ -545,8 +540,10 @@ impl<P: Protocol> World<P> {
                 requested: recorder.history.requested(),
                 booted,
             };
-            observer.observe(self, &step);
+            observer.observe_inspected(self, &inspection, &step);
         }
+        let replica = &mut self.replicas[node.index()];
+        (replica.seen, replica.level) = ((role, epoch, leads), level.or(replica.level));
         recorder.decided.clear();
     }
 }

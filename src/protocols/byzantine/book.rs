@@ -16,7 +16,11 @@ pub struct Book(Vec<Tally>);
 impl Book {
     /// Adds a signature. Returns whether it is new.
     pub fn add(&mut self, vote: SignedVote, signer: NodeId) -> bool {
-        self.merge(&[(vote, NodeSet::only(signer))]) > 0
+        // Most signatures are for one of the latest votes.
+        match self.0.iter_mut().rev().take(4).find(|(known, _)| *known == vote) {
+            Some((_, signers)) => signers.insert(signer),
+            None => self.merge(&[(vote, NodeSet::only(signer))]) > 0,
+        }
     }
 
     /// Adds signatures, and returns the number of new ones.

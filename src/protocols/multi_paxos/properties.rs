@@ -78,6 +78,10 @@ impl Sometimes for Overtaken {
         }
         overtaken
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

@@ -229,10 +229,9 @@ impl Leader {
     /// Returns `Break` if the leader steps down after that.
     fn maybe_commit(&mut self, server: &mut Server, turn: &mut Turn<'_>) -> ControlFlow<()> {
         let (term, log, rule) = (server.term(), &server.durable.log, server.rule(turn.config));
-        let index = rule.quorum_value(COMMIT, &self.matched);
-        if index <= server.commit {
+        let Some(index) = rule.quorum_value_above(COMMIT, &self.matched, server.commit) else {
             return Continue(());
-        }
+        };
         let entry_term = log.term(index).unwrap_or_default();
         let threshold = rule.behind(COMMIT, &self.matched, index);
         if entry_term == term {

@@ -6,13 +6,14 @@ use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Text, Time, Witness};
 use crate::sim::{Heard, Nodes, Step};
 
 /// A goal whose witness names the cause, if it is one that only Raft has.
+#[derive(Clone)]
 pub(super) struct Explained<G> {
     pub goal: G,
     /// Whether CheckQuorum is on.
     pub checks_quorum: bool,
 }
 
-impl<G: Eventually> Eventually for Explained<G> {
+impl<G: Eventually + Clone + 'static> Eventually for Explained<G> {
     fn word(&self) -> &'static PropertyWord {
         self.goal.word()
     }
@@ -47,6 +48,10 @@ impl<G: Eventually> Eventually for Explained<G> {
             witness.nodes = witness.nodes.or(who);
         }
         Some(witness)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
     }
 }
 

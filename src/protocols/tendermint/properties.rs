@@ -39,7 +39,9 @@ impl Property for Certified {
         now: &Inspection<'_>,
         step: &Step<'_>,
     ) -> Option<Box<Witness>> {
-        self.last.resize(nodes.count(), None);
+        if self.last.is_empty() {
+            self.last.resize(nodes.count(), None);
+        }
         let last = self.last.get_mut(step.node.index())?;
         let &(vote, signers) = now.certificate.filter(|certificate| Some(*certificate) != last.as_ref())?;
         *last = Some((vote, signers));

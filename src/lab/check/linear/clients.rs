@@ -267,6 +267,12 @@ pub trait Fits {
     /// Records the outcome of an operation.
     fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> SoFar;
 
+    /// A copy of its state. Without one, the runs of an outcome bar cannot start from a checkpoint.
+    #[doc(hidden)]
+    fn duplicate(&self) -> Option<Box<dyn Fits>> {
+        None
+    }
+
     /// The work done so far, in parts of configurations that were copied.
     fn copied(&self) -> u64;
 
@@ -311,6 +317,10 @@ impl Fits for Clients {
             }
             Verdict::Undecided => None,
         }
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Fits>> {
+        Some(Box::new(self.clone()))
     }
 }
 

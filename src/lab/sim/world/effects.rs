@@ -17,18 +17,13 @@ struct Around<'a, P: Protocol> {
 }
 
 impl<P: Protocol> Executor<P> for Around<'_, P> {
+    #[inline]
     fn send(&mut self, to: NodeId, message: P::Message) {
-        let (rule, from) = (&self.world.core.plan.rule, self.node);
-        // A message to oneself stays with its instance. Any other reaches both instances of its recipient.
-        let (to, twin) = match rule.twins().find(|(node, twin)| [*node, *twin].contains(&to)) {
-            None => (to, None),
-            Some((_, twin)) if twin == to => return,
-            Some((node, twin)) if [node, twin].contains(&from) => (from, None),
-            Some((node, twin)) => (node, Some((twin, message.clone()))),
-        };
-        self.world.send(from, to, message, self.recorder.as_deref_mut());
-        if let Some((twin, message)) = twin {
-            self.world.send(from, twin, message, self.recorder.as_deref_mut());
+        let recorder = self.recorder.as_deref_mut();
+        if self.world.core.plan.rule.twins().next().is_none() {
+            self.world.send(self.node, to, message, recorder);
+        } else {
+            self.world.send_to_instances(self.node, to, message, recorder);
         }
     }
 
@@ -97,6 +92,28 @@ impl<P: Protocol> World<P> {
 
     fn around<'a>(&'a mut self, node: NodeId, recorder: Option<&'a mut Recorder>) -> Around<'a, P> {
         Around { slow_disk: !self.core.plan.disk.is_none(), world: self, node, recorder }
+    }
+
+    /// Sends a message in a cluster with twins. A message to oneself stays with its instance. Any other reaches both
+    /// instances of its recipient.
+    #[cold]
+    fn send_to_instances(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        message: P::Message,
+        mut recorder: Option<&mut Recorder>,
+    ) {
+        let pair = self.core.plan.rule.twins().find(|(node, twin)| [*node, *twin].contains(&to));
+        match pair {
+            None => self.send(from, to, message, recorder),
+            Some((_, twin)) if twin == to => {}
+            Some((node, twin)) if [node, twin].contains(&from) => self.send(from, from, message, recorder),
+            Some((node, twin)) => {
+                self.send(from, node, message.clone(), recorder.as_deref_mut());
+                self.send(from, twin, message, recorder);
+            }
+        }
     }
 
     fn send(

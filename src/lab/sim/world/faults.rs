@@ -72,7 +72,8 @@ impl<P: Protocol> World<P> {
                     let by_log = self.replicas.iter().any(|replica| replica.state.in_force().now > 0);
                     let change = Detail::Change { which: which.into(), by_log };
                     recorder.push(Record::new(self.core.now, NodeId(0), change));
-                    NodeId::all(self.count()).for_each(|node| self.note_path(node, recorder));
+                    NodeId::all(self.count())
+                        .for_each(|node| self.note_path(node, &self.inspect(node), recorder));
                 }
             }
             Way::Log => {

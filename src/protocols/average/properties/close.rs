@@ -114,6 +114,10 @@ impl Eventually for Close {
             ..Witness::plain(text)
         })
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 impl Close {
@@ -147,6 +151,10 @@ impl Sometimes for MeanAtRisk {
 
     fn observe(&mut self, _nodes: &dyn Nodes, now: &Inspection<'_>, _step: &Step<'_>) -> bool {
         now.mass.is_some_and(|mass| mass.missed > 0)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
     }
 }
 

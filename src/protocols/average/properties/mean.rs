@@ -146,6 +146,10 @@ impl Sometimes for MeanMoved {
         *place = mass;
         Whole::of(&self.now, now.epoch).is_some_and(|whole| (whole.mean() - self.mean).abs() > self.within)
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

@@ -57,6 +57,10 @@ impl Eventually for PrimaryForms {
         witness.args.push(("what", Arg::Word(text!("There is no primary component:"))));
         Some(explained(witness, &self.electorate, nodes))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 impl PrimaryAnswers {
@@ -106,6 +110,10 @@ impl Eventually for PrimaryAnswers {
             )
         };
         Some(witness)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::check::Property;
 use crate::failover::entry::LOGS_AGREE;
-use crate::model::{NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{Inspection, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
 /// Two logs that hold the same write at the same index are equal up to there, and no node keeps writes beside its log.
@@ -22,33 +22,40 @@ impl Property for LogsAgree {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        let (node, seen) = (step.node, nodes.inspect(step.node));
-        if seen.errant > 0 {
-            return Some(Witness {
-                args: vec![("node", node.into()), ("count", seen.errant.into())],
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        let node = step.node;
+        if now.errant > 0 {
+            return Some(Box::new(Witness {
+                args: vec![("node", node.into()), ("count", now.errant.into())],
                 nodes: NodeSet::only(node),
                 ..Witness::plain(text!(
                     "{node} continues to replicate but keeps {count} entries that its primary does not \
                      have."
                 ))
-            });
+            }));
         }
-        let (log, last) = (seen.log?, seen.last_held());
-        let entry = log.get(last)?;
+        let (log, last) = (now.log?, now.last_held());
+        let (entry, chain) = (log.get(last)?, log.chain(last));
         let differs = |other: &NodeId| {
             let theirs = nodes.inspect(*other).log;
-            theirs.is_some_and(|theirs| {
-                theirs.chain(last) != log.chain(last) && theirs.get(last) == Some(entry)
-            })
+            theirs.is_some_and(|theirs| theirs.chain(last) != chain && theirs.get(last) == Some(entry))
         };
-        let other = NodeId::all(nodes.count()).find(differs)?;
-        Some(Witness {
+        let other = NodeId::all(nodes.count()).filter(|other| *other != node).find(differs)?;
+        Some(Box::new(Witness {
             args: vec![("node", node.into()), ("other", other.into()), ("index", last.into())],
             nodes: NodeSet::only(node).or(NodeSet::only(other)),
             cells: vec![(node, last), (other, last)],
             ..Witness::plain(text!(
                 "{node} and {other} have the same write at index {index}, but their logs differ before it."
             ))
-        })
+        }))
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::check::Property;
 use crate::failover::entry::ONE_ACKNOWLEDGES;
-use crate::model::{Ballot, Index, NodeId, NodeSet, PropertyWord, Term, Witness};
+use crate::model::{Ballot, Index, Inspection, NodeId, NodeSet, PropertyWord, Term, Witness};
 use crate::sim::{Nodes, Step};
 
 /// Once a primary has acknowledged a write, no primary of an earlier epoch takes a write and acknowledges it. One that
@@ -30,8 +30,7 @@ impl OneAcknowledges {
     }
 
     /// Forgets a node's promotion if it has been undone.
-    fn forget_undone(&mut self, nodes: &dyn Nodes, node: NodeId) {
-        let seen = nodes.inspect(node);
+    fn forget_undone(&mut self, nodes: &dyn Nodes, node: NodeId, seen: &Inspection<'_>) {
         let is_own = |epoch: u32| Ballot::from_bits(epoch).node() == node;
         let upstream = seen.upstream.filter(|_| is_own(seen.epoch)).map(|primary| nodes.inspect(primary));
         if let Some(primary) = upstream.filter(|primary| primary.leads) {
@@ -48,6 +47,15 @@ impl Property for OneAcknowledges {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
         if step.booted {
             // No client waits over a restart, and the log may be shorter than it was.
             self.ends.retain(|(epoch, _)| Ballot::from_bits(epoch.0).node() != step.node);
@@ -63,11 +71,11 @@ impl Property for OneAcknowledges {
                     }
                 }
             }
-            let own = Term(nodes.inspect(step.node).epoch).max(entry.term);
+            let own = Term(now.epoch).max(entry.term);
             let is_old = |(epoch, end): &(Term, Index)| *epoch == own && index <= end;
             let successor = Ballot::from_bits(self.latest().0).node();
             if own < self.latest() && successor != step.node && !self.ends.iter().any(is_old) {
-                return Some(Witness {
+                return Some(Box::new(Witness {
                     args: vec![
                         ("old", step.node.into()),
                         ("value", entry.command.op.value().into()),
@@ -78,10 +86,10 @@ impl Property for OneAcknowledges {
                         "{old} accepts and acknowledges the write “{value}”, although {new} has replaced \
                          it as the primary."
                     ))
-                });
+                }));
             }
         }
-        self.forget_undone(nodes, step.node);
+        self.forget_undone(nodes, step.node, now);
         None
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::check::Property;
 use crate::failover::entry::WRITES_KEPT;
-use crate::model::{Arg, Ballot, Entry, Index, NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, Ballot, Entry, Index, Inspection, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
 /// The latest primary has every write that was acknowledged in its epoch or an earlier one, and some node always has it.
@@ -35,8 +35,7 @@ fn is_kept_elsewhere(nodes: &dyn Nodes, write: &(Index, Entry)) -> bool {
 }
 
 impl WritesKept {
-    fn lost_at(&self, nodes: &dyn Nodes, node: NodeId) -> Option<Witness> {
-        let seen = nodes.inspect(node);
+    fn lost_at(&self, nodes: &dyn Nodes, node: NodeId, seen: &Inspection<'_>) -> Option<Box<Witness>> {
         seen.log?;
         // A replaced primary that restarts empty has lost only its own copy.
         let is_replaced = || {
@@ -50,7 +49,7 @@ impl WritesKept {
                 && !(seen.is_provisional && is_kept_elsewhere(nodes, write))
         };
         let is_lost = |write: &&(Index, Entry)| {
-            !holds(nodes, node, write) && (must_hold(write) || holders(nodes, write).is_empty())
+            seen.held(write.0) != Some(write.1) && (must_hold(write) || holders(nodes, write).is_empty())
         };
         let writes = self.epochs.iter().find(|writes| writes.last().is_some_and(|last| is_lost(&last)))?;
         let write @ (index, entry) = writes.iter().find(is_lost)?;
@@ -69,13 +68,13 @@ impl WritesKept {
             ("holders", Arg::Nodes(holders)),
         ];
         let nodes = holders.or(NodeSet::only(node));
-        Some(Witness {
+        Some(Box::new(Witness {
             text,
             args,
             nodes,
             cells: nodes.iter().map(|node| (node, *index)).collect(),
             quorums: None,
-        })
+        }))
     }
 }
 
@@ -85,13 +84,24 @@ impl Property for WritesKept {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
         for write @ (index, entry) in step.decided {
             match self.epochs.iter_mut().find(|writes| writes[0].1.term == entry.term) {
                 Some(writes) => writes.insert(writes.partition_point(|(own, _)| own < index), *write),
                 None => self.epochs.push(vec![*write]),
             }
         }
-        let concerned = if step.decided.is_empty() { NodeSet::only(step.node) } else { nodes.up() };
-        concerned.iter().find_map(|node| self.lost_at(nodes, node))
+        if step.decided.is_empty() {
+            return self.lost_at(nodes, step.node, now);
+        }
+        nodes.up().iter().find_map(|node| self.lost_at(nodes, node, &nodes.inspect(node)))
     }
 }

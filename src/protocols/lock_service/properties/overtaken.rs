@@ -11,6 +11,7 @@ static OVERTAKEN: PropertyWord = PropertyWord {
 };
 
 /// The storage accepts a token while a client still believes that it holds the lock with a lower one.
+#[derive(Clone, Copy)]
 pub(in crate::lock_service) struct Overtaken;
 
 impl Sometimes for Overtaken {
@@ -22,5 +23,9 @@ impl Sometimes for Overtaken {
         let Some(access) = now.access else { return false };
         let mut leases = (0..nodes.count()).filter_map(|node| nodes.inspect(NodeId(node as u8)).lease);
         leases.any(|lease| lease.key == access.key && lease.token < access.token && !lease.over)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
     }
 }

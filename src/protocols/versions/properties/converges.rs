@@ -156,6 +156,10 @@ impl Eventually for Converges {
         let nodes = NodeSet::only(node).or(NodeSet::only(holder));
         Some(Witness { args, nodes, ..Witness::plain(text) })
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 /// A point: copies that came to differ while nodes could not reach each other are equal again. Its time shows
@@ -207,6 +211,10 @@ impl Sometimes for AgreeAgain {
             return false;
         }
         self.apart && self.all_agree(nodes)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
     }
 }
 

@@ -1,0 +1,67 @@
+//! Starts a run from a checkpoint of a similar run, with the state of all checks.
+
+use super::{Awaited, Monitor, Watched, first_due};
+use crate::model::{Standing, Time};
+use crate::sim::Cluster;
+use std::cell::Cell;
+
+/// Moves a new `run` to the last event of the unfinished run `checkpoint`, as if it had been simulated up to there. The two
+/// must come from scenarios without scripts that differ only in the times of faults.
+///
+/// Returns false, and changes nothing, if those times have already made a difference or a check cannot be copied.
+pub fn resume(run: &mut dyn Cluster, checkpoint: &mut dyn Cluster) -> bool {
+    let (Some(mut head), Some(mut other)) = (run.head(), checkpoint.head()) else { return false };
+    let now = other.now();
+    let monitors = head.observer::<Monitor>().zip(other.observer::<Monitor>());
+    let Some(monitor) = monitors.and_then(|(own, other)| own.resumed(other, now)) else { return false };
+    head.copy(&mut other) && head.observer().map(|own| *own = monitor).is_some()
+}
+
+impl Monitor {
+    /// Returns a monitor with the guarantees and deadlines of this one, and the observations that `other` has made until `now`.
+    fn resumed(&self, other: &Self, now: Time) -> Option<Self> {
+        // No deadline runs before the faults have stopped, so until then the time at which they stop has had no effect.
+        if now >= self.calm.from.min(other.calm.from) {
+            return None;
+        }
+        let (mut eventually, mut sometimes) = (Vec::new(), Vec::new());
+        for theirs in &other.eventually {
+            let patience = self.eventually.iter().find(|own| own.place == theirs.place)?.patience;
+            let mut awaited = Awaited { goal: theirs.goal.duplicate()?, patience, ..*theirs };
+            awaited.due = theirs.due.and_then(|_| awaited.due_of(awaited.goal.wait(), self.calm));
+            eventually.push(awaited);
+        }
+        for Watched { place, property } in &other.sometimes {
+            sometimes.push(Watched { place: *place, property: property.duplicate()? });
+        }
+        let clients = match &other.clients {
+            Some(Watched { place, property }) => {
+                Some(Watched { place: *place, property: property.duplicate()? })
+            }
+            None => None,
+        };
+        let standings = self.standings.iter().zip(&other.standings);
+        let always = other.always.iter();
+        Some(Self {
+            standings: standings.map(|(own, theirs)| Standing { fate: theirs.fate, ..*own }).collect(),
+            always: always
+                .map(|theirs| Watched { place: theirs.place, property: theirs.property.boxed() })
+                .collect(),
+            clients,
+            next_due: first_due(&eventually),
+            eventually,
+            open_goals: Cell::default(),
+            sometimes,
+            violations: other.violations.clone(),
+            evidence: other.evidence.clone(),
+            stuck: Vec::new(),
+            overdue: Vec::new(),
+            undecided: other.undecided.clone(),
+            skipped: other.skipped,
+            answered: other.answered.clone(),
+            calm: self.calm,
+            patience: self.patience,
+            ended: false,
+        })
+    }
+}

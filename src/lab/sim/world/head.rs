@@ -1,0 +1,96 @@
+//! Copies the state of one run into another that differs only in the times of later faults.
+
+use super::World;
+use crate::model::{Protocol, Time};
+use crate::sim::core::{Core, Event};
+use crate::sim::{Fault, Recorder};
+use std::any::Any;
+use std::sync::Arc;
+
+/// A [`World`] of any protocol.
+trait AnyWorld: Any {
+    fn core(&mut self) -> &mut Core;
+    fn bytes(&self) -> usize;
+    /// Becomes a copy of `other`. Returns false if that is no world of the same protocol.
+    fn copy(&mut self, other: &dyn Any) -> bool;
+}
+
+impl<P: Protocol> AnyWorld for World<P> {
+    fn core(&mut self) -> &mut Core {
+        &mut self.core
+    }
+
+    fn bytes(&self) -> usize {
+        self.weight()
+    }
+
+    fn copy(&mut self, other: &dyn Any) -> bool {
+        other.downcast_ref().map(|other| self.clone_from(other)).is_some()
+    }
+}
+
+/// The state of a run at the last event that has been computed.
+pub struct Head<'a> {
+    world: &'a mut dyn AnyWorld,
+    recorder: &'a mut Recorder,
+}
+
+impl<'a> Head<'a> {
+    pub(in crate::sim) fn new<P: Protocol>(world: &'a mut World<P>, recorder: &'a mut Recorder) -> Self {
+        Self { world, recorder }
+    }
+
+    /// The approximate size in bytes of a run that is a copy of this one. A run holds three worlds, and its history and
+    /// checks are taken to be as large as its trace.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        3 * self.world.bytes()
+            + 2 * self.recorder.trace.as_ref().map_or(0, |trace| size_of_val(trace.records()))
+    }
+
+    /// The time of the last event.
+    pub(crate) fn now(&mut self) -> Time {
+        self.world.core().now
+    }
+
+    /// The observer, if it has this type.
+    pub(crate) fn observer<T: 'static>(&mut self) -> Option<&mut T> {
+        self.recorder.observer.as_mut()?.as_any()?.downcast_mut()
+    }
+
+    /// Copies all of `other` except its plan and its observer. Returns false, and changes nothing, if the two plans differ
+    /// in a fault that has begun by then, or in their rules. A rule holds the times of faults with a manner, such as a power cut.
+    pub(crate) fn copy(&mut self, other: &mut Head<'_>) -> bool {
+        let (plan, theirs) = (Arc::clone(&self.world.core().plan), Arc::clone(&other.world.core().plan));
+        let now = other.now();
+        let moved =
+            || plan.faults.iter().zip(&theirs.faults).zip(0..).filter(|((own, other), _)| own != other);
+        let is_later = |own: &Fault, other: &Fault| own.kind == other.kind && now < own.from.min(other.from);
+        debug_assert_eq!((plan.seed, plan.faults.len()), (theirs.seed, theirs.faults.len()));
+        if plan.rule != theirs.rule
+            || !moved().all(|((own, other), _)| is_later(own, other))
+            || !self.world.copy(&*other.world)
+        {
+            return false;
+        }
+        let core = self.world.core();
+        core.plan = Arc::clone(&plan);
+        for (_, index) in moved() {
+            core.queue.cancel_ranked(|event| matches!(event, Event::Fault { which, .. } if *which == index));
+            core.schedule_fault(index);
+        }
+        let Recorder { trace, history, observer: _, decided, event, erased_cells, paths, paths_now } =
+            &*other.recorder;
+        *self.recorder = Recorder {
+            trace: trace.clone(),
+            history: history.clone(),
+            observer: self.recorder.observer.take(),
+            decided: decided.clone(),
+            event: *event,
+            erased_cells: erased_cells.clone(),
+            paths: paths.clone(),
+            paths_now: paths_now.clone(),
+        };
+        true
+    }
+}
