@@ -1,16 +1,15 @@
 // All that an embed downloads with its controls used, for the first story of every protocol and for a figure of it.
 
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { DIST, SUB_PATH } from "../../tests/browser/support/server.mjs";
 import { gzip } from "../../tests/browser/support/weight.mjs";
 import { say } from "./report.mjs";
 import { HOME } from "./scenarios.mjs";
+import { firstStories } from "./stories.mjs";
 import { find, visit } from "./visit.mjs";
 
 const BUDGET_KB = 1_200;
-const PROTOCOLS = fileURLToPath(new URL("../../src/protocols/", import.meta.url));
 
 /** For each kind of embed: its query, an element that shows that it is ready, and its controls with a key for each. */
 const KINDS = {
@@ -22,13 +21,6 @@ const KINDS = {
   }],
   figure: ["embed&vary=weights[0]=1..3", "main.figure:not([aria-busy=true])", { "input[type=range]": "ArrowRight" }],
 };
-
-/** The first name in each protocol's list of scenarios. */
-function firstStories() {
-  const sources = readdirSync(PROTOCOLS, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".rs"));
-  const code = sources.map((name) => readFileSync(join(PROTOCOLS, name), "utf8")).join("");
-  return [...code.matchAll(/scenarios!\[\s*"(.+?)" in ".+?":\s*"(.+?)"/g)].map(([, protocol, name]) => protocol + name);
-}
 
 /** Opens an embed and uses its controls. Returns the KB of gzip that it has requested. */
 async function downloaded(story, kind) {

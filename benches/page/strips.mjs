@@ -1,13 +1,9 @@
-// The wall time until the strip is complete, for the first weight and the first fault of some first stories.
+// The wall time until the strip is complete, for the first weight and the first fault of every first story.
 
-import { saySpread, slowed } from "./report.mjs";
+import { say, saySpread, slowed } from "./report.mjs";
 import { HOME } from "./scenarios.mjs";
-import { find, open, visit } from "./visit.mjs";
-
-const STORIES = [
-  "raft/in-both", "two-phase-commit/both-or-neither", "tendermint/stakes", "majority-lock/two-clients", "multi-paxos/new-leader",
-  "abd/write-back", "dynamic-voting/in-turn", "pbft/lying-primary", "replicated-commit/coordinator-crash", "lock-service/fencing",
-];
+import { firstStories } from "./stories.mjs";
+import { open, visit } from "./visit.mjs";
 
 /** Runs in the page: focuses a handle, and waits for its ranges. */
 function waited(selector) {
@@ -25,16 +21,18 @@ function waited(selector) {
 
 export async function strips({ times }) {
   const waits = [];
-  for (const story of STORIES) {
-    for (const handle of [".votes [role=slider]", ".fault-whole"]) {
+  for (const story of firstStories()) {
+    for (const [kind, handle] of Object.entries({ weight: ".votes [role=slider]", fault: ".fault-whole" })) {
       const { page } = await visit(times);
       await open(page, `${HOME}#scenario=${story}`);
-      await find(page, ".votes");
       // The part with the strip is fetched meanwhile.
       await page.waitForTimeout(1_500);
-      waits.push(await page.evaluate(waited, handle));
+      const ms = await page.evaluate(waited, handle);
+      if (ms !== undefined) waits.push({ ms, name: `${story}, ${kind}` });
       await page.close();
     }
   }
-  saySpread(slowed("the strip of a first story, complete", times), waits.filter(Boolean), times > 1 ? undefined : 500);
+  const figure = slowed(`the strip of a first story, complete (${waits.length} strips)`, times);
+  saySpread(figure, waits.map(({ ms }) => ms), times > 1 ? undefined : 500);
+  for (const { ms, name } of waits.sort((one, other) => other.ms - one.ms).slice(0, 5)) say(`  ${name}`, ms, "ms");
 }

@@ -36,7 +36,7 @@ pub(crate) async fn in_slices<T>(mut step: impl FnMut() -> Option<T>) -> T {
                 return result;
             }
         }
-        dom::sleep(0).await;
+        dom::next_task().await;
     }
 }
 

@@ -173,6 +173,20 @@ pub(crate) async fn sleep(ms: i32) {
     let _ = JsFuture::from(js_sys::Promise::new(&mut wait)).await;
 }
 
+/// Lets the browser handle input and draw, and continues as soon as possible. A nested timer would wait for at least 4 ms.
+/// A hidden page does use a timer, so that the browser can throttle it.
+pub(crate) async fn next_task() {
+    let Some(channel) = web_sys::MessageChannel::new().ok().filter(|_| !is_hidden()) else {
+        return sleep(0).await;
+    };
+    let mut wait = |done: js_sys::Function, _| {
+        channel.port1().set_onmessage(Some(&done));
+        let _ = channel.port2().post_message(&JsValue::NULL);
+    };
+    let _ = JsFuture::from(js_sys::Promise::new(&mut wait)).await;
+    channel.port1().close();
+}
+
 /// Loads the style sheets that the first picture does not need. Resolves when each has loaded or failed.
 pub(crate) fn late_styles() -> JsFuture {
     let sheets = js_sys::Array::new();

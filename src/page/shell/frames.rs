@@ -26,11 +26,20 @@ pub(super) struct Frames {
     panels_rendered_at: f64,
     /// Whether the panels show an earlier moment.
     panels_dirty: bool,
+    /// Whether anything but the progress of a script's run has changed since the last rendering.
+    has_more_than_progress: bool,
 }
 
 impl Frames {
     pub(super) const fn new(on_frame: Callback<f64>) -> Self {
-        Self { on_frame, requested: None, last_frame: None, panels_rendered_at: 0.0, panels_dirty: false }
+        Self {
+            on_frame,
+            requested: None,
+            last_frame: None,
+            panels_rendered_at: 0.0,
+            panels_dirty: false,
+            has_more_than_progress: false,
+        }
     }
 
     /// Requests a frame, unless one is on its way.
@@ -55,12 +64,12 @@ impl Frames {
         if is_busy {
             self.request();
         }
-        let is_only_progress = is_awaited && !changed.moment && !changed.run;
-        let interval = if is_only_progress { SCRIPT_PROGRESS_MS } else { PANELS_MS };
+        self.has_more_than_progress |= !is_awaited || changed.moment || changed.run;
+        let interval = if self.has_more_than_progress { PANELS_MS } else { SCRIPT_PROGRESS_MS };
         let is_throttled = is_busy && now - self.panels_rendered_at < interval;
         let renders = has_acted || self.panels_dirty && !is_throttled;
         if renders {
-            (self.panels_rendered_at, self.panels_dirty) = (now, false);
+            (self.panels_rendered_at, self.panels_dirty, self.has_more_than_progress) = (now, false, false);
         }
         renders
     }

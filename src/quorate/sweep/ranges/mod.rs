@@ -6,20 +6,23 @@
 //! are not examined. Tries that are left go to routine events, and then to the widest gaps; only up to half of all tries, unless a run is unsafe. Wherever two neighbours differ, the
 //! border between them is bisected down to the microsecond.
 
+mod checkpoints;
+mod samples;
+
 use crate::explain::{Fact, configuration_facts, facts};
 use crate::model::{Lang, NodeSet, Time, Tone, said};
 use crate::scenario::{Parameter, Scenario, Words};
 use crate::sim::{Cluster, FaultKind, Kind, Progress, Record};
 use crate::verdict::{Outcome, Peak, RunSummary};
-use std::collections::{BTreeMap, BTreeSet};
+use checkpoints::Checkpoints;
+use samples::{Sample, Samples, shared};
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// The work between two returns of [`RangeSearch::advance`], in the unit of [`Cluster::advance`].
-const SLICE: u32 = 32;
-/// Gaps between tried times are divided at multiples of this, in µs.
-const RESOLUTION: u64 = 1_000;
-/// A gap beside a fine run counts as this many times as wide, because a window that is missed there would reassure.
-const FINE_WEIGHT: u64 = 4;
+const SLICE: u32 = 512;
+/// The same for the first run, in which checkpoints are recorded between slices, and for a script, whose steps can be slow.
+const SHORT_SLICE: u32 = 16;
 /// Borders get as many tries as the search itself, and these besides.
 const BORDER_TRIES: usize = 200;
 
@@ -54,9 +57,6 @@ impl OutcomeRange {
     }
 }
 
-/// The outcome of one run, and the kinds of its facts, most important first.
-type Sample = (Outcome, Vec<Fact>);
-
 /// A search for the ranges, which is carried out in slices.
 pub struct RangeSearch {
     scenario: Scenario,
@@ -73,7 +73,8 @@ pub struct RangeSearch {
     routine: Vec<u64>,
     /// Whether the protocol guarantees all its safety properties in this scenario.
     is_guaranteed: bool,
-    samples: BTreeMap<u64, Sample>,
+    samples: Samples,
+    checkpoints: Option<Checkpoints>,
     running: Option<(u64, Box<dyn Cluster>)>,
     /// Whether the run in progress only serves to find the events.
     is_planning: bool,
@@ -92,7 +93,10 @@ impl RangeSearch {
         parameter.with(&scenario, least).filter(|_| least <= most)?;
         let present = parameter.value(&scenario)?.clamp(least, most);
         // The run with the latest value has the events that an earlier fault would meet.
-        let running = Some((most, parameter.with(&scenario, most)?.run()));
+        let latest = parameter.with(&scenario, most)?;
+        let (running, start) =
+            (Some((most, latest.run())), parameter.fault_in(&latest).map(|fault| fault.from));
+        let checkpoints = start.and_then(|start| Checkpoints::new(latest, start));
         let (events, relevant, routine, samples, is_guaranteed) = Default::default();
         Some(Self {
             scenario,
@@ -105,6 +109,7 @@ impl RangeSearch {
             routine,
             is_guaranteed,
             samples,
+            checkpoints,
             running,
             is_planning: true,
         })
@@ -112,13 +117,12 @@ impl RangeSearch {
 
     /// Computes a little, and returns whether there is more to do.
     pub fn advance(&mut self) -> bool {
-        let Some((value, mut run)) = self.running.take().or_else(|| {
-            let value = self.next_value()?;
-            Some((value, self.parameter.with(&self.scenario, value)?.run()))
-        }) else {
-            return false;
-        };
-        if run.advance(SLICE) == Progress::Running {
+        let Some((value, mut run)) = self.running.take().or_else(|| self.start_next()) else { return false };
+        let slice = if self.is_planning || self.scenario.has_script() { SHORT_SLICE } else { SLICE };
+        if run.advance(slice) == Progress::Running {
+            if let Some(checkpoints) = self.checkpoints.as_mut().filter(|_| self.is_planning) {
+                checkpoints.record(&mut *run);
+            }
             self.running = Some((value, run));
         } else if std::mem::take(&mut self.is_planning) {
             self.plan(&*run);
@@ -126,6 +130,19 @@ impl RangeSearch {
             self.samples.insert(value, self.sample(value, &*run));
         }
         true
+    }
+
+    /// Starts the run for the next value.
+    fn start_next(&mut self) -> Option<(u64, Box<dyn Cluster>)> {
+        let value = self.next_value()?;
+        let scenario = self.parameter.with(&self.scenario, value)?;
+        let mut run = scenario.run();
+        run.thin_checkpoints();
+        if let Some((checkpoints, fault)) = self.checkpoints.as_mut().zip(self.parameter.fault_in(&scenario))
+        {
+            checkpoints.fast_forward(&mut *run, fault.from);
+        }
+        Some((value, run))
     }
 
     /// The share of the planned values that have been tried.
@@ -218,13 +235,13 @@ impl RangeSearch {
             else {
                 break;
             };
-            if !self.samples.contains_key(&value) {
+            if !self.samples.contains(value) {
                 return Some(value);
             }
         }
         // Borders that are not located stay unexamined.
         let groups = if self.samples.len() < self.tries.saturating_mul(2).saturating_add(BORDER_TRIES) {
-            self.groups()
+            self.samples.groups()
         } else {
             Vec::new()
         };
@@ -242,37 +259,8 @@ impl RangeSearch {
 
     /// A whole millisecond in the widest gap between two runs, if there is reason to expect an unsafe one.
     fn widest_gap(&self) -> Option<u64> {
-        let is_unsafe = |(outcome, _): &Sample| *outcome <= Outcome::Unsafe;
-        if !self.samples.values().any(is_unsafe)
-            && (self.is_guaranteed || self.samples.len() >= self.tries / 2)
-        {
-            return None;
-        }
-        let pairs = self.samples.iter().zip(self.samples.iter().skip(1));
-        let gaps = pairs.filter_map(|((low, one), (high, other))| {
-            let middle = (low.midpoint(*high) + RESOLUTION / 2) / RESOLUTION * RESOLUTION;
-            let is_fine = one.0 == Outcome::Fine || other.0 == Outcome::Fine;
-            (*low < middle && middle < *high)
-                .then_some(((high - low) * if is_fine { FINE_WEIGHT } else { 1 }, middle))
-        });
-        Some(gaps.max()?.1)
-    }
-
-    /// Joins neighbouring samples with the same outcome and label. The label is the fact that has decided a failure, or else the
-    /// most important one that not all runs share.
-    fn groups(&self) -> Vec<(RangeInclusive<u64>, Outcome, Option<&Fact>)> {
-        let fine = self.samples.values().filter(|(outcome, _)| *outcome == Outcome::Fine);
-        let shared = shared(fine);
-        let mut groups: Vec<(RangeInclusive<u64>, Outcome, Option<&Fact>)> = Vec::new();
-        for (value, (outcome, kinds)) in &self.samples {
-            let label =
-                kinds.iter().find(|kind| kind.is_alarming() || !shared.contains(kind)).or(kinds.first());
-            match groups.last_mut().filter(|last| (last.1, last.2) == (*outcome, label)) {
-                Some((values, ..)) => *values = *values.start()..=*value,
-                None => groups.push((*value..=*value, *outcome, label)),
-            }
-        }
-        groups
+        let may_be_unsafe = !self.is_guaranteed && self.samples.len() < self.tries / 2;
+        if may_be_unsafe || self.samples.has_unsafe() { self.samples.widest_gap() } else { None }
     }
 
     /// The ranges in order. They cover all values, also if the search is not over.
@@ -292,10 +280,10 @@ impl RangeSearch {
             kinds: (None, Vec::new()),
         };
         let (mut ranges, mut next) = (Vec::new(), *self.range.start());
-        for (values, outcome, label) in self.groups() {
+        for (values, outcome, label) in self.samples.groups() {
             ranges.extend((next < *values.start()).then(|| unexamined(next..=values.start() - 1)));
             next = values.end() + 1;
-            let samples = self.samples.range(values.clone()).map(|(_, sample)| sample);
+            let samples = self.samples.within(values.clone());
             // The label explains the colour, but only a range without any trouble is green.
             let has_trouble = samples.clone().flat_map(|(_, kinds)| kinds).any(|kind| tone(kind) > 0);
             let tone = label.map_or(0, tone).max(has_trouble.into());
@@ -336,13 +324,6 @@ impl RangeSearch {
             None => said!(lang, "no request fails"),
         }
     }
-}
-
-/// The kinds of facts that all samples have.
-fn shared<'a>(mut samples: impl Iterator<Item = &'a Sample>) -> Vec<Fact> {
-    let mut shared = samples.next().map(|(_, kinds)| kinds.clone()).unwrap_or_default();
-    samples.for_each(|(_, kinds)| shared.retain(|kind| kinds.contains(kind)));
-    shared
 }
 
 /// How much attention a kind of fact deserves, from 0 to 4.

@@ -1,0 +1,88 @@
+//! Runs that start from a checkpoint, compared with runs that start at time zero.
+
+use quorate::check::resume;
+use quorate::model::Time;
+use quorate::scenario::{Parameter, Path, Scenario, find, gallery};
+use quorate::sim::{Cluster, Progress};
+use quorate::verdict::RunSummary;
+
+/// Simulates a scenario up to its first event at or after a time.
+fn paused(scenario: &Scenario, at: Time) -> Box<dyn Cluster> {
+    let mut run = scenario.run();
+    while run.computed() < at && run.advance(1) == Progress::Running {}
+    run
+}
+
+fn assert_same(mut resumed: Box<dyn Cluster>, scenario: &Scenario) {
+    let mut fresh = scenario.run();
+    let [one, other] = [&mut resumed, &mut fresh].map(|run| {
+        while run.advance(10_000) == Progress::Running {}
+        let checks = format!(
+            "{:?}",
+            (
+                run.standings(),
+                run.violations(),
+                run.stuck(),
+                run.overdue(),
+                run.undecided(),
+                run.write_paths()
+            )
+        );
+        (run.trace().digest(), checks, RunSummary::of(&**run))
+    });
+    assert_eq!(one, other, "{} with {:?}", scenario.id, scenario.faults);
+}
+
+/// Moves a fault in each of three ways, and returns how many runs were compared.
+fn compare(scenario: &Scenario, fault: usize, fifths: &[u64]) -> usize {
+    let mut count = 0;
+    for parameter in [Parameter::Fault(fault), Parameter::Start(fault), Parameter::End(fault)] {
+        let Some((least, most)) = parameter.range(scenario).map(|range| range.into_inner()) else { continue };
+        let Some(latest) = parameter.with(scenario, most) else { continue };
+        for moved in
+            fifths.iter().filter_map(|fifths| parameter.with(scenario, least + (most - least) * fifths / 5))
+        {
+            let start = moved.faults[fault].fault.from;
+            let (mut checkpoint, mut run) = (paused(&latest, Time(start.0 * 3 / 4)), moved.run());
+            // The outcome bar resumes from copies that were themselves resumed.
+            let mut copy = latest.run();
+            run.thin_checkpoints();
+            if resume(&mut *copy, &mut *checkpoint) && resume(&mut *run, &mut *copy) {
+                assert_eq!(run.trace().events(), checkpoint.trace().events());
+                assert_same(run, &moved);
+                count += 1;
+            } else {
+                let is_ahead =
+                    moved.faults[fault].enabled && checkpoint.computed() < start && start < run.end();
+                assert!(!is_ahead || run.rule() != copy.rule(), "{} {parameter:?} is refused", scenario.id);
+            }
+        }
+    }
+    count
+}
+
+#[test]
+fn a_resumed_run_of_a_first_story_equals_a_fresh_one() {
+    let count: usize = Path::Start.scenarios().into_iter().map(|story| compare(story, 0, &[1, 3])).sum();
+    assert!(count > 60, "only {count} runs were compared");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_resumed_run_equals_a_fresh_one_for_every_fault_in_the_gallery() {
+    let scenarios = gallery().iter().map(|(_, scenario)| scenario).filter(|scenario| !scenario.has_script());
+    let faults =
+        scenarios.flat_map(|scenario| (0..scenario.faults.len()).map(move |fault| (scenario, fault)));
+    let count: usize = faults.map(|(scenario, fault)| compare(scenario, fault, &[1, 2, 4])).sum();
+    assert!(count > 500, "only {count} runs were compared");
+}
+
+#[test]
+fn a_checkpoint_after_the_start_of_the_fault_is_refused() {
+    let scenario = find("raft/in-both").expect("a scenario");
+    let [early, late] =
+        [100_000, 2_000_000].map(|at| Parameter::Fault(0).with(scenario, at).expect("a valid time"));
+    let mut run = early.run();
+    assert!(!resume(&mut *run, &mut *paused(&late, Time::ms(100))));
+    assert_same(run, &early);
+}
