@@ -1,9 +1,9 @@
 // Compares `quorate check` of a file with the library's check of the same million operations in memory:
 //   node benches/history.mjs [COMMAND [SIMULATOR_BENCHMARK]]
 // By default, these are the programs of `cargo build --profile dist` and `cargo bench --bench simulator`.
-// It needs Linux, `taskset` and GNU `time`.
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+// The time on one thread needs `/proc` and `taskset`, and the peak memory needs GNU `time`. Each is skipped without them.
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -56,14 +56,23 @@ function run([program, ...args]) {
 }
 
 /**
- * Returns the wall-clock time and the peak memory of a program.
+ * Returns the wall-clock time and the peak memory of a program. The memory is NaN without GNU `time`.
  * @param {string[]} words
  */
 function measure(words) {
   const report = join(folder, "time");
-  run(["time", "--format=%e %M", `--output=${report}`, ...words]);
-  const [seconds, kib] = readFileSync(report, "utf8").split(" ").map(Number);
-  return { seconds, bytes: kib * 1024 };
+  const start = performance.now();
+  run(hasTime ? ["time", "--format=%M", `--output=${report}`, ...words] : words);
+  const seconds = Math.round(performance.now() - start) / 1000;
+  return { seconds, bytes: hasTime ? Number(readFileSync(report, "utf8")) * 1024 : NaN };
+}
+
+/**
+ * Returns whether a wrapper such as `time` can start a program.
+ * @param {string[]} words
+ */
+function works([program, ...args]) {
+  return spawnSync(program, [...args, process.execPath, "--version"]).status === 0;
 }
 
 /** @param {number[]} numbers */
@@ -72,7 +81,10 @@ function median(numbers) {
 }
 
 const benchmark = process.argv[3] ? [process.argv[3]] : ["cargo", "bench", "--quiet", "--bench", "simulator", "--"];
-const core = /Cpus_allowed_list:\s*(\d+)/.exec(readFileSync("/proc/self/status", "utf8"))?.[1] ?? "0";
+const status = existsSync("/proc/self/status") ? readFileSync("/proc/self/status", "utf8") : "";
+const core = /Cpus_allowed_list:\s*(\d+)/.exec(status)?.[1] ?? "";
+const hasTaskset = core !== "" && works(["taskset", "--cpu-list", core]);
+const hasTime = works(["time", "--format=%M"]);
 const command = process.argv[2] ?? join(process.env.CARGO_TARGET_DIR ?? "target", "dist", "quorate");
 const folder = mkdtempSync(join(tmpdir(), "quorate-"));
 try {
@@ -80,7 +92,7 @@ try {
   writeFileSync(file, history());
   const rounds = Array.from({ length: ROUNDS }, () => ({
     library: Number(run([...benchmark, "--history", file])),
-    one: measure(["taskset", "--cpu-list", core, command, "check", file]),
+    one: hasTaskset ? measure(["taskset", "--cpu-list", core, command, "check", file]) : { seconds: NaN, bytes: 0 },
     all: measure([command, "check", file]),
   }));
   const result = {
@@ -92,9 +104,11 @@ try {
     peak_bytes: Math.max(...rounds.flatMap(({ one, all }) => [one.bytes, all.bytes])),
   };
   console.log(`1,000,000 operations over 1,000 keys in memory: ${result.library_seconds.toFixed(2)} s`);
-  console.log(`quorate check on one thread: ${result.one_thread_seconds} s, ${result.ratio.toFixed(2)} × (budget: ≤ 1.5 ×)`);
+  const serial = `${result.one_thread_seconds} s, ${result.ratio.toFixed(2)} × (budget: ≤ 1.5 ×)`;
+  console.log(`quorate check on one thread: ${hasTaskset ? serial : "skipped, because it needs /proc and taskset"}`);
   console.log(`quorate check on ${result.cores} cores: ${result.seconds} s`);
-  console.log(`peak memory: ${Math.round(result.peak_bytes / 1e6)} MB (budget: < 300 MB)`);
+  const peak = `${Math.round(result.peak_bytes / 1e6)} MB (budget: < 300 MB)`;
+  console.log(`peak memory: ${hasTime ? peak : "skipped, because it needs GNU time"}`);
   console.log(JSON.stringify({ figure: "check of a file", ...result }));
 } finally {
   rmSync(folder, { recursive: true });

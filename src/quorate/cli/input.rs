@@ -2,7 +2,7 @@
 
 use super::Failure;
 use crate::model::{Lang, Text, said};
-use crate::scenario::{beyond_ascii, encoding_of};
+use crate::scenario::{beyond_ascii, encoding_of, has_byte};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, GBK, UTF_8, WINDOWS_1252};
 use std::fs::File;
@@ -119,7 +119,7 @@ fn detected(bytes: &[u8], domain: &[u8]) -> &'static Encoding {
 
 fn with_line_feeds(text: String) -> String {
     let is_alone = |(place, _): (usize, &str)| text.as_bytes().get(place + 1) != Some(&b'\n');
-    if !text.match_indices('\r').any(is_alone) {
+    if !has_byte(&text, b'\r') || !text.match_indices('\r').any(is_alone) {
         return text;
     }
     let mut bytes = text.into_bytes();

@@ -5,8 +5,23 @@ use super::error::{BadHistory, quoted};
 use super::value::Value;
 use crate::scenario::words;
 
+/// The names of the fields that are used.
+pub(super) const NAMES: [&str; 6] = ["process", "type", "f", "key", "value", "node"];
+/// The other names in Jepsen's events and in recordings.
+const IGNORED: [&str; 8] = ["time", "index", "error", "at", "from", "to", "message", "arrives"];
+
+/// The index of a name in [`NAMES`], in any letter case. The first unknown name is stored in `unknown`.
+pub(super) fn index_of<'a>(name: &'a str, unknown: &mut Option<&'a str>) -> Option<usize> {
+    let is_same = |known: &&str| known.eq_ignore_ascii_case(name);
+    let index = NAMES.iter().position(is_same);
+    if index.is_none() && unknown.is_none() && !IGNORED.iter().any(is_same) {
+        *unknown = Some(name);
+    }
+    index
+}
+
 /// The fields of an event. As in [`Value::get`], the first of each name counts, and lower case takes precedence.
-#[derive(Default)]
+#[derive(Debug, PartialEq)]
 pub(super) struct Fields<'a> {
     pub(super) process: Option<&'a Value<'a>>,
     pub(super) kind: Option<&'a Value<'a>>,
@@ -21,39 +36,22 @@ pub(super) struct Fields<'a> {
 impl<'a> Fields<'a> {
     /// The fields of a map. Any other value has none.
     pub(super) fn of(event: &'a Value<'a>) -> Self {
-        Self::new(event.fields().iter().filter_map(|(name, value)| Some((name.name()?, value))))
-    }
-
-    pub(super) fn new(named: impl Iterator<Item = (&'a str, &'a Value<'a>)> + Clone) -> Self {
-        let (mut fields, mut are_known) = (Self::default(), true);
-        for (name, value) in named.clone() {
-            are_known &= fields.add(name, value);
-        }
-        if !are_known {
-            for (name, value) in named {
-                if !fields.add(name, value) && !fields.add(&name.to_ascii_lowercase(), value) {
-                    fields.unknown.get_or_insert(name);
-                }
+        let (mut exact, mut other_case, mut unknown) = ([None; NAMES.len()], [None; NAMES.len()], None);
+        for (name, value) in event.fields() {
+            let Some(name) = name.name() else { continue };
+            if let Some(index) = NAMES.iter().position(|known| *known == name) {
+                exact[index].get_or_insert(value);
+            } else if let Some(index) = index_of(name, &mut unknown) {
+                other_case[index].get_or_insert(value);
             }
         }
-        fields
+        Self::new(|index| exact[index].or(other_case[index]), unknown)
     }
 
-    /// Sets a field unless it is already set. Returns whether the name is known.
-    #[inline(always)]
-    fn add(&mut self, name: &str, value: &'a Value<'a>) -> bool {
-        let field = match name {
-            "process" => &mut self.process,
-            "type" => &mut self.kind,
-            "f" => &mut self.function,
-            "key" => &mut self.key,
-            "node" => &mut self.node,
-            "value" => &mut self.value,
-            "time" | "index" | "error" | "at" | "from" | "to" | "message" | "arrives" => return true,
-            _ => return false,
-        };
-        field.get_or_insert(value);
-        true
+    /// `field` returns the value for an index in [`NAMES`].
+    pub(super) fn new(field: impl Fn(usize) -> Option<&'a Value<'a>>, unknown: Option<&'a str>) -> Self {
+        let [process, kind, function, key, value, node] = std::array::from_fn(field);
+        Self { process, kind, function, key, node, value, unknown }
     }
 
     /// The value of the event. A read without one found nothing, unless another field may hold it.

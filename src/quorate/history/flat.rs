@@ -1,28 +1,61 @@
-//! Reads the usual JSON event without copying it: an object on one line that contains only scalars and lists.
+//! Reads the usual JSON event without copying it: an object on one line that is not deeply nested.
 //!
 //! serde_json converts integers, although a history compares their digits, and takes longer to read a history than
 //! the checker takes to check it. It still reads everything that this module declines, and finds all syntax errors.
 
+use super::fields::{Fields, NAMES, index_of};
 use super::value::Value;
 
-/// The greatest nesting depth of lists.
-const DEPTH_MAX: u32 = 4;
+/// The greatest nesting depth of lists and objects.
+const DEPTH_MAX: u32 = 8;
 /// Every integer with this many digits fits in an `i64`.
 const DIGITS_MAX: usize = 18;
 
-/// Replaces `fields` with those of the object at the start of a text, and returns its length in bytes. Returns `None`
-/// if the text starts with anything but a flat object.
-pub(super) fn object<'a>(text: &'a str, fields: &mut Vec<(&'a str, Value<'a>)>) -> Option<usize> {
-    let mut scanner = Scanner { text, at: 0 };
-    fields.clear();
-    scanner.take(b'{')?;
-    loop {
-        let name = scanner.string()?;
-        scanner.take(b':')?;
-        scanner.value(0, |value| fields.push((name, value)))?;
-        if scanner.take(b',').is_none() {
-            return scanner.take(b'}').map(|()| scanner.at);
+/// The fields of the last object that was read, in the order of [`NAMES`]. The next object overwrites them in place.
+#[derive(Default)]
+pub(super) struct Flat<'a> {
+    values: [Value<'a>; NAMES.len()],
+    is_present: [bool; NAMES.len()],
+    unknown: Option<&'a str>,
+    /// The last value that is not used.
+    ignored: Value<'a>,
+    /// The memory of an overwritten list, for the next one.
+    spare: Vec<Value<'a>>,
+}
+
+impl<'a> Flat<'a> {
+    /// Reads the object at the start of a text, and returns its length in bytes. Returns `None` if the text starts
+    /// with anything but a flat object, or if the object repeats a field.
+    pub(super) fn read(&mut self, text: &'a str) -> Option<usize> {
+        let mut scanner = Scanner { text, at: 0 };
+        (self.is_present, self.unknown) = Default::default();
+        scanner.take(b'{')?;
+        loop {
+            scanner.take(b'"')?;
+            let index = match NAMES.iter().position(|name| scanner.take_name(name)) {
+                None => index_of(scanner.name()?, &mut self.unknown),
+                index => index,
+            };
+            let slot = match index {
+                Some(index) if self.is_present[index] => return None,
+                Some(index) => {
+                    self.is_present[index] = true;
+                    &mut self.values[index]
+                }
+                None => &mut self.ignored,
+            };
+            if let Value::List(items) = slot {
+                self.spare = std::mem::take(items);
+            }
+            scanner.value(0, slot, &mut self.spare)?;
+            if scanner.take(b',').is_none() {
+                return scanner.take(b'}').map(|()| scanner.at);
+            }
         }
+    }
+
+    pub(super) fn fields(&self) -> Fields<'_> {
+        Fields::new(|index| self.is_present[index].then_some(&self.values[index]), self.unknown)
     }
 }
 
@@ -58,12 +91,29 @@ impl<'a> Scanner<'a> {
         self.text.get(start..self.at)
     }
 
-    /// A string without escapes.
+    /// A string without escapes, after its opening quote.
     #[inline(always)]
     fn string(&mut self) -> Option<&'a str> {
-        self.take(b'"')?;
         let string = self.until(|byte| byte <= b'\\' && matches!(byte, b'"' | b'\\' | ..b' '))?;
         self.take(b'"').map(|()| string)
+    }
+
+    /// The name of a field and its colon, after the opening quote.
+    #[inline(always)]
+    fn name(&mut self) -> Option<&'a str> {
+        let name = self.string()?;
+        self.take(b':').map(|()| name)
+    }
+
+    /// Like [`Scanner::name`], but takes only this name. Returns whether it did.
+    #[inline(always)]
+    fn take_name(&mut self, name: &str) -> bool {
+        let after = self.text.as_bytes()[self.at..].strip_prefix(name.as_bytes());
+        let is_next = after.is_some_and(|after| after.starts_with(b"\":"));
+        if is_next {
+            self.at += name.len() + 2;
+        }
+        is_next
     }
 
     /// An integer that consists only of digits.
@@ -74,40 +124,69 @@ impl<'a> Scanner<'a> {
         (is_valid && !matches!(self.peek()?, b'.' | b'e' | b'E')).then_some(digits)
     }
 
-    /// Passes the next value to `keep`, which is faster than returning it.
+    /// Reads the next value into `slot`. That usually holds the same kind of value, which then need not be dropped.
     #[inline(always)]
-    fn value(&mut self, depth: u32, keep: impl FnOnce(Value<'a>)) -> Option<()> {
+    fn value(&mut self, depth: u32, slot: &mut Value<'a>, spare: &mut Vec<Value<'a>>) -> Option<()> {
         let (first, start) = (self.peek()?, self.at);
-        if first == b'"'
+        if self.take(b'"').is_some()
             && let Some(string) = self.string()
         {
-            keep(Value::Text(string.into()));
+            if let Value::Text(old) = slot {
+                *old = string.into();
+            } else {
+                *slot = Value::Text(string.into());
+            }
         } else if first.is_ascii_digit()
             && let Some(digits) = self.digits()
         {
-            keep(Value::Whole(digits.into()));
-        } else if first == b'[' && depth < DEPTH_MAX {
-            keep(Value::List(self.list(depth)?));
-        } else if first == b'n' && self.until(|byte| !byte.is_ascii_lowercase())? == "null" {
-            keep(Value::Nil);
-        } else if matches!(first, b'"' | b'-' | b'0'..=b'9' | b't' | b'f') {
-            keep(self.scalar(start)?);
+            if let Value::Whole(old) = slot {
+                *old = digits.into();
+            } else {
+                *slot = Value::Whole(digits.into());
+            }
         } else {
-            return None;
+            *slot = match first {
+                b'[' if depth < DEPTH_MAX => Value::List(self.list(depth, std::mem::take(spare))?),
+                b'{' if depth < DEPTH_MAX => Value::Map(self.map(depth)?),
+                b'n' if self.until(|byte| !byte.is_ascii_lowercase())? == "null" => Value::Nil,
+                b'"' | b'-' | b'0'..=b'9' | b't' | b'f' => self.scalar(start)?,
+                _ => return None,
+            };
         }
         Some(())
     }
 
-    fn list(&mut self, depth: u32) -> Option<Vec<Value<'a>>> {
+    /// Reads a list by overwriting `items`.
+    fn list(&mut self, depth: u32, mut items: Vec<Value<'a>>) -> Option<Vec<Value<'a>>> {
         self.take(b'[')?;
-        let mut items = Vec::with_capacity(2);
+        let (mut length, mut spare) = (0, Vec::new());
         while self.take(b']').is_none() {
-            if !items.is_empty() {
+            if length > 0 {
                 self.take(b',')?;
             }
-            self.value(depth + 1, |item| items.push(item))?;
+            if length == items.len() {
+                items.push(Value::Nil);
+            }
+            self.value(depth + 1, &mut items[length], &mut spare)?;
+            length += 1;
         }
+        items.truncate(length);
         Some(items)
+    }
+
+    fn map(&mut self, depth: u32) -> Option<Vec<(Value<'a>, Value<'a>)>> {
+        self.take(b'{')?;
+        let mut fields = Vec::new();
+        while self.take(b'}').is_none() {
+            if !fields.is_empty() {
+                self.take(b',')?;
+            }
+            self.take(b'"')?;
+            let (name, mut value) = (self.name()?, Value::Nil);
+            self.value(depth + 1, &mut value, &mut Vec::new())?;
+            fields.push((Value::Text(name.into()), value));
+        }
+        Some(fields)
     }
 
     /// Lets serde_json read the scalar at `start`.
@@ -126,18 +205,21 @@ mod tests {
 
     #[test]
     fn whatever_is_accepted_is_read_as_by_serde_json() {
-        let event =
-            r#"{"a":0, "é" : [10,[], [null,"x y"]],"c":-2.5,"d":"\n","e":true,"f":999999999999999999}"#;
-        assert_eq!(object(event, &mut Vec::new()), Some(event.len()));
+        let event = concat!(
+            r#"{"process":0, "value" : [10,[], [null,"x y"],{"a":1,"b":{}}],"Key":-2.5,"type":"\n","Time":1,"#,
+            r#""é":[2],"ky":3,"node":true,"f":999999999999999999}"#
+        );
+        let earlier = r#"{"process":1,"type":"ok","f":[1],"key":"k","value":[1,"2",[3],4,5],"node":6,"x":7}"#;
+        assert_eq!(Flat::default().read(event), Some(event.len()));
         for (at, old) in event.char_indices() {
             for new in "019-+.eEn\"\\,:[]{} \t\n\0值".split("") {
                 for rest in [&event[at..], &event[at + old.len_utf8()..], ""] {
                     let text = [&event[..at], new, rest].concat();
-                    let mut fields = Vec::new();
-                    let Some(length) = object(&text, &mut fields) else { continue };
-                    let fields = fields.into_iter().map(|(name, value)| (Value::Text(name.into()), value));
-                    let expected = Value::of_json(&text).and_then(Result::ok);
-                    assert_eq!(Some((Value::Map(fields.collect()), length)), expected, "{text}");
+                    let mut flat = Flat::default();
+                    assert_eq!(flat.read(earlier), Some(earlier.len()));
+                    let Some(length) = flat.read(&text) else { continue };
+                    let (object, end) = Value::of_json(&text).and_then(Result::ok).expect(&text);
+                    assert_eq!((flat.fields(), length), (Fields::of(&object), end), "{text}");
                     assert!(!text[..length].contains('\n'), "{text}");
                 }
             }

@@ -4,7 +4,7 @@ use super::builder::Type;
 use super::entry::{Entry, Sink};
 use super::error::{BadHistory, expected};
 use super::fields::Fields;
-use super::flat;
+use super::flat::Flat;
 use super::options::Options;
 use super::value::Value;
 use crate::model::Text;
@@ -45,13 +45,13 @@ impl<'a> Objects<'a> {
         self.pass(self.rest.len() - rest.len());
     }
 
-    /// Reads the next object into `fields` if it is [flat], and returns its text.
-    fn next_flat(&mut self, fields: &mut Vec<(&'a str, Value<'a>)>) -> Option<&'a str> {
+    /// Reads the next object into `flat` if it is [flat](super::flat), and returns its text.
+    fn next_flat(&mut self, flat: &mut Flat<'a>) -> Option<&'a str> {
         match self.rest.as_bytes() {
             [b'\n', b'{', ..] => (self.rest, self.line) = (&self.rest[1..], self.line + 1),
             _ => self.blank(),
         }
-        let (text, rest) = self.rest.split_at(flat::object(self.rest, fields)?);
+        let (text, rest) = self.rest.split_at(flat.read(self.rest)?);
         self.rest = rest;
         Some(text)
     }
@@ -109,11 +109,11 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
         objects.next()?;
     }
     let is_recording = head.is_some_and(|(_, head)| head.get("recording").is_some());
-    let mut flat = Vec::new();
+    let mut flat = Flat::default();
     loop {
         let object;
         let (line, fields, text) = if let Some(text) = objects.next_flat(&mut flat) {
-            (objects.line, Fields::new(flat.iter().map(|(name, value)| (*name, value))), text)
+            (objects.line, flat.fields(), text)
         } else {
             object = objects.next()?;
             let Some((line, object, text)) = &object else { break };

@@ -6,8 +6,9 @@ use std::borrow::Cow;
 use std::fmt;
 
 /// A value.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) enum Value<'a> {
+    #[default]
     Nil,
     /// An integer that fits in an `i64`, in its shortest decimal form.
     Whole(Cow<'a, str>),

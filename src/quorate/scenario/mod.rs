@@ -86,6 +86,7 @@ pub use recording::{Legend, Recording};
 #[cfg(feature = "cli")]
 pub(crate) use saved::beyond_ascii;
 pub use saved::encoding_of;
+pub(crate) use saved::has_byte;
 pub use series::{Measure, Series};
 pub(crate) use sites::{each_vote, of_site, site_member, stands_for};
 pub use story::handout::Handout;

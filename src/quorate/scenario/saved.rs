@@ -33,6 +33,12 @@ pub fn encoding_of(bytes: &[u8]) -> &'static str {
     }
 }
 
+/// Whether a text contains a byte. Testing whole blocks lets the compiler use vector
+/// instructions, which matters for large histories.
+pub(crate) fn has_byte(text: &str, wanted: u8) -> bool {
+    text.as_bytes().chunks(4_096).any(|block| block.iter().fold(false, |has, byte| has | (*byte == wanted)))
+}
+
 /// A sample of a file that begins just before its first byte beyond ASCII.
 pub(crate) fn beyond_ascii(bytes: &[u8]) -> &[u8] {
     let start = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or(0).saturating_sub(32);

@@ -48,14 +48,16 @@ fn integer(text: &str) -> Option<usize> {
 impl Texts {
     /// The number of a text, which is added if it is new.
     pub fn number(&mut self, text: &str) -> u32 {
-        if let Some(number) = self.find(text) {
-            return number;
-        }
+        let integer = integer(text);
+        self.listed(integer).or_else(|| self.hashed(text)).unwrap_or_else(|| self.add(text, integer))
+    }
+
+    fn add(&mut self, text: &str, integer: Option<usize>) -> u32 {
         let number = self.len() as u32;
         self.list.joined.push_str(text);
         self.list.ends.push(self.list.joined.len());
         // The limit keeps the gaps in proportion to the number of texts.
-        if let Some(integer) = integer(text).filter(|integer| *integer < 1_024 + 8 * self.len()) {
+        if let Some(integer) = integer.filter(|integer| *integer < 1_024 + 8 * self.len()) {
             self.integers.resize(self.integers.len().max(integer + 1), ABSENT);
             self.integers[integer] = number;
             return number;
@@ -68,9 +70,18 @@ impl Texts {
     /// The number of a text; `None` if it was not added.
     #[must_use]
     pub fn find(&self, text: &str) -> Option<u32> {
-        let listed = integer(text).and_then(|integer| self.integers.get(integer));
-        let hashed = || self.numbers.find(Hashes.hash_one(text), |number| self.get(*number) == Some(text));
-        listed.filter(|number| **number != ABSENT).or_else(hashed).copied()
+        self.listed(integer(text)).or_else(|| self.hashed(text))
+    }
+
+    fn listed(&self, integer: Option<usize>) -> Option<u32> {
+        self.integers.get(integer?).copied().filter(|number| *number != ABSENT)
+    }
+
+    fn hashed(&self, text: &str) -> Option<u32> {
+        if self.numbers.is_empty() {
+            return None;
+        }
+        self.numbers.find(Hashes.hash_one(text), |number| self.get(*number) == Some(text)).copied()
     }
 
     /// The text with this number; `None` if there is none.

@@ -66,25 +66,26 @@ impl Builder {
             initial = initial.map(unquoted);
         }
         let initial = self.maybe(initial);
-        let (mut lines, mut failed) = (Vec::new(), Vec::new());
-        for (place, draft) in self.drafts.iter().enumerate() {
+        let (mut lines, mut failed) = (Vec::with_capacity(self.drafts.len()), Vec::new());
+        let keep = |(place, draft): (usize, Draft)| {
             if draft.void {
                 failed.push((draft.call, draft.lines.0));
-                continue;
+                return None;
             }
             if let (Some(Total::Set(reads)), Some(_)) = (&mut total, draft.read()) {
                 reads.insert(lines.len() as u32, self.sets.remove(&place).unwrap_or_default());
             }
             // A read that found nothing, not even a version, precedes every write.
-            let version = self.versions.get(&place).copied().or(draft.read().map(|_| 0));
-            if let (Some(Total::Versioned(versions)), Some(version)) = (&mut total, version) {
+            if let Some(Total::Versioned(versions)) = &mut total
+                && let Some(version) = self.versions.get(&place).copied().or(draft.read().map(|_| 0))
+            {
                 versions.insert(lines.len() as u32, version);
             }
             lines.push(draft.lines);
-        }
+            Some(draft.call)
+        };
         // Collecting reuses the memory of the drafts.
-        let mut calls: Vec<_> =
-            self.drafts.into_iter().filter(|draft| !draft.void).map(|draft| draft.call).collect();
+        let mut calls: Vec<_> = self.drafts.into_iter().enumerate().filter_map(keep).collect();
         calls.shrink_to_fit();
         let (object, processes, keys) = (Object::with(model, initial, self.texts), self.processes, self.keys);
         Ok(History {
@@ -205,6 +206,14 @@ impl Builder {
             }
             None => model.takes(doing),
         };
+        let is_other = |draft: &&Draft| match (draft.call.doing, draft.call.returned) {
+            (Doing::Write(_), Some((_, Answer::Value(_)))) => model != Model::Once,
+            (Doing::Add(_), Some((_, Answer::Differs))) => total.is_some(),
+            _ => false,
+        };
+        if self.drafts.iter().all(|draft| takes(draft.call.doing) && !is_other(&draft)) {
+            return Ok(());
+        }
         if let Some(draft) = self.drafts.iter().find(|draft| !takes(draft.call.doing)) {
             let name = if let Some(Total::Counter) = total { COUNTER } else { model.name() };
             let function = draft.function.name();
@@ -217,11 +226,6 @@ impl Builder {
                 ),
             ));
         }
-        let is_other = |draft: &&Draft| match (draft.call.doing, draft.call.returned) {
-            (Doing::Write(_), Some((_, Answer::Value(_)))) => model != Model::Once,
-            (Doing::Add(_), Some((_, Answer::Differs))) => total.is_some(),
-            _ => false,
-        };
         match self.drafts.iter().find(is_other) {
             Some(Draft { lines: (called, Some(returned)), function, .. }) => {
                 Err(not_the_same(*returned, *called, *function))

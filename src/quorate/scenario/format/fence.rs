@@ -1,5 +1,6 @@
 //! Takes a document out of its Markdown fence, and out of the prose that a chat answer has around that.
 
+use crate::scenario::has_byte;
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -31,7 +32,7 @@ impl<'a> Fenced<'a> {
     /// Chooses the first block with a line of data, or else the first one; `None` if there is no block.
     pub(crate) fn of(text: &'a str, is_data: fn(&str) -> bool) -> Option<Self> {
         // A history may be large, and searching for one byte is much faster.
-        let has = |mark: &&str| text.as_bytes().contains(&mark.as_bytes()[0]) && text.contains(mark);
+        let has = |mark: &&str| has_byte(text, mark.as_bytes()[0]) && text.contains(mark);
         if !MARKS.iter().any(has) {
             return None;
         }

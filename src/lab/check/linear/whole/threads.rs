@@ -10,6 +10,7 @@ use crate::check::linear::guide::{Guide, Search};
 use crate::check::linear::part::{Found, Part, Spent};
 use crate::check::linear::why::Why;
 use crate::check::linear::{Budget, Doing, Object, Texts};
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
@@ -17,7 +18,7 @@ use std::thread;
 /// An object with fewer operations is not worth passing between threads.
 const OPERATIONS_MIN: usize = 16;
 /// The most operations that all threads together work on at a time. This limits their memory.
-const OPERATIONS_MAX: usize = 1 << 17;
+const OPERATIONS_MAX: usize = 210_000;
 /// The memory for the configurations of all threads together, in words of 8 bytes.
 const WORDS_MAX: u64 = 1 << 22;
 const THREADS_MAX: usize = 32;
@@ -52,13 +53,21 @@ impl Checking {
     fn search_ahead(&self, threads: usize) -> BTreeMap<usize, Searched> {
         let size = |object: &usize| self.objects[*object].len();
         let open = self.open.iter().map(|(object, _)| *object);
-        let objects: Vec<usize> =
+        let mut objects: Vec<usize> =
             open.filter(|object| (OPERATIONS_MIN..=OPERATIONS_MAX / 2).contains(&size(object))).collect();
-        let largest = objects.iter().map(size).max().unwrap_or(1);
-        let threads = threads.min(THREADS_MAX).min(objects.len()).min(OPERATIONS_MAX / largest);
-        if threads < 2 {
-            return BTreeMap::new();
+        objects.sort_by_key(|object| Reverse(size(object)));
+        // Large objects allow fewer threads, so they are searched in batches of their own.
+        let allowed = |object: &usize| threads.min(THREADS_MAX).min(OPERATIONS_MAX / size(object));
+        let (mut results, mut rest) = (BTreeMap::new(), objects.as_slice());
+        while let Some(threads @ 2..) = rest.first().map(|largest| allowed(largest).min(rest.len())) {
+            let length = rest.partition_point(|object| allowed(object) <= threads).max(threads);
+            results.extend(self.search_batch(&rest[..length], threads));
+            rest = &rest[length..];
         }
+        results
+    }
+
+    fn search_batch(&self, objects: &[usize], threads: usize) -> BTreeMap<usize, Searched> {
         let words = self.budget.words.min(WORDS_MAX) / threads as u64;
         let budget = Budget { looks: self.share(self.spent.looks), words };
         let next = AtomicUsize::new(0);
