@@ -8,6 +8,7 @@ use crate::check::linear::{
     check,
 };
 use crate::model::{Lang, said};
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The number of keys that a sentence names, and for which a second start is tried if the first one fits.
@@ -149,12 +150,15 @@ impl History {
         let object = Object::with(model, other, Texts::default());
         // The result for some keys, or for all if none is given; `None` if it is undecided.
         let stuck = |keys: &[u32]| {
-            let all = (0..).zip(self.calls.iter().copied());
-            let (places, calls): (Vec<u32>, Vec<Call>) =
-                all.filter(|(_, call)| keys.is_empty() || keys.contains(&call.key)).unzip();
+            let is_chosen = |call: &Call| keys.is_empty() || keys.contains(&call.key);
+            let chosen = || (0..).zip(&self.calls).filter(|(_, call)| is_chosen(call));
+            let calls: Cow<'_, [Call]> = match self.calls.iter().all(is_chosen) {
+                true => Cow::Borrowed(&self.calls),
+                false => chosen().map(|(_, call)| *call).collect(),
+            };
             match check(&object, &calls, budget).verdict {
                 Verdict::Linearizable { .. } => Some(None),
-                Verdict::Not(failure) => Some(Some(places[failure.stuck as usize])),
+                Verdict::Not(failure) => Some(Some(chosen().nth(failure.stuck as usize)?.0)),
                 Verdict::Undecided => None,
             }
         };
