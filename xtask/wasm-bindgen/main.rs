@@ -120,7 +120,21 @@ fn bind(order: &Order, wasm: &Path) -> Result<()> {
     bindgen.input_path(wasm).out_name(&order.name).web(true)?.typescript(false);
     // The parts put their functions into the table of the main part, which is one of these exports.
     bindgen.keep_lld_exports(true);
-    bindgen.generate(&order.folder)
+    let mut output = bindgen.generate_output()?;
+    // Each import's name ends in a hash, which gzip cannot compress, in both files. Its index is just as unique.
+    let mut renamed = Vec::new();
+    for (index, import) in output.wasm_mut().imports.iter_mut().enumerate() {
+        if let Some((stem, _)) =
+            import.name.rsplit_once('_').filter(|(stem, hash)| stem.starts_with("__wbg_") && hash.len() == 16)
+        {
+            let short = format!("{stem}_{index}");
+            renamed.push((std::mem::replace(&mut import.name, short.clone()), short));
+        }
+    }
+    output.emit(&order.folder)?;
+    let path = order.folder.join(format!("{}.js", order.name));
+    let script = fs::read_to_string(&path)?;
+    Ok(fs::write(path, renamed.iter().fold(script, |script, (long, short)| script.replace(long, short)))?)
 }
 
 /// The arguments of `wasm-bindgen` that are used here.
