@@ -68,7 +68,7 @@ fn a_resumed_run_of_a_first_story_equals_a_fresh_one() {
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn a_resumed_run_equals_a_fresh_one_for_every_fault_in_the_gallery() {
     let scenarios = gallery().iter().map(|(_, scenario)| scenario).filter(|scenario| !scenario.has_script());
     let faults =
