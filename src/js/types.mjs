@@ -7,7 +7,9 @@ const { $defs, ...document } = JSON.parse(readFileSync(process.argv[2], "utf8"))
 const nameOf = (def) => def.replace(/(?:^|_)(.)/g, (_, letter) => letter.toUpperCase());
 const doc = ({ description }) => (description ? `/** ${description} */\n` : "");
 const indented = (text) => text.replace(/^/gm, "  ");
-const either = (schemas) => [...new Set(schemas.map(type))].join(" | ");
+// Programs read these types too, so a field cannot gain alternatives: a time is a number, and a beat's moment is a claim.
+const isTyped = ({ $ref }) => $ref !== "#/$defs/anchor";
+const either = (schemas) => [...new Set(schemas.filter(isTyped).map(type))].join(" | ");
 
 /** What a schema says in the words of TypeScript; bounds and patterns are left to whoever reads the document. */
 function type(schema) {
@@ -16,6 +18,7 @@ function type(schema) {
   if (schema.enum) return schema.enum.map((value) => JSON.stringify(value)).join(" | ");
   const choice = schema.anyOf ?? schema.oneOf;
   if (choice) return either(choice);
+  if (Array.isArray(schema.type)) return type({ ...schema, type: schema.type[0] });
   switch (schema.type) {
     case "object": return schema.properties ? object(schema) : `Record<string, ${either(values(schema))}>`;
     case "array": return schema.items ? `Array<${type(schema.items)}>` : "unknown[]";
@@ -38,6 +41,6 @@ function object({ properties, required = [] }) {
 const declared = (name, schema) => `${doc(schema)}export type ${name} = ${type(schema)};\n`;
 
 // What is a protocol's own is a matter of conditions, which types do not have.
-const { own, ...shared } = $defs;
+const { own, anchor, ...shared } = $defs;
 console.log("// Made from scenario.schema.json.\n");
 console.log([declared("Scenario", document), ...Object.entries(shared).map(([def, schema]) => declared(nameOf(def), schema))].join("\n"));
