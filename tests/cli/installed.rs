@@ -195,6 +195,17 @@ fn site_writes_the_page_again_but_over_nothing_else() {
 }
 
 #[test]
+fn site_creates_no_folder_if_the_page_is_unavailable() {
+    let folder = scratch("site-unavailable");
+    fs::remove_dir_all(folder.join("page")).expect("a folder");
+    for name in ["public", "public/", "./docs/static/quorate", "."] {
+        let (code, error) = ran(&folder, &["site", name]);
+        assert!(code == 2 && error.contains("does not contain a built playground"), "{name}: {error}");
+        assert_eq!(fs::read_dir(&folder).expect("a folder").count(), 0, "{name}");
+    }
+}
+
+#[test]
 fn render_does_not_draw_over_its_scenario() {
     let (folder, document) = (scratch("render"), r#"{"version": 1, "protocol": "raft"}"#);
     fs::write(folder.join("my.json"), document).expect("a file");

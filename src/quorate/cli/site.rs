@@ -24,10 +24,12 @@ pub(super) fn write(
             inner = inner.display()
         )));
     }
-    output::create_folder(folder)?;
+    // Building the page can fail, so test the first path that would be created without creating it.
+    let index = folder.join(INDEX);
+    let first = index.ancestors().take_while(|path| *path != Path::new("") && !path.exists()).last();
     let source = std::env::var_os(page::VARIABLE).filter(|source| !source.is_empty());
     let source = source.map(|source| Path::new(&source).join(INDEX));
-    output::check(source.as_slice(), &[("`site`", Some(&folder.join(INDEX)))], lang)?;
+    output::check(source.as_slice(), &[("`site`", first.or(Some(&index)))], lang)?;
     let mut files = page()?.0;
     // The index comes last, so that it never names a file that is not there yet.
     let index = files.remove_entry(INDEX);
