@@ -1,5 +1,6 @@
 //! Holds today's code against what users of a release have. See `README.md`.
 
+mod anchors;
 mod command;
 mod lessons;
 mod numbers;
@@ -23,13 +24,19 @@ mod programs_ea51be13;
 #[path = "b030bc42/programs/mod.rs"]
 mod programs_b030bc42;
 
+#[cfg(feature = "cli")]
+#[rustfmt::skip]
+#[allow(warnings, clippy::all, reason = "frozen")]
+#[path = "01fed926/programs/mod.rs"]
+mod programs_01fed926;
+
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The newest first.
-const RELEASES: [&str; 4] = ["b030bc42", "ea51be13", "3aeb9aff", "788d53ce"];
+const RELEASES: [&str; 5] = ["01fed926", "b030bc42", "ea51be13", "3aeb9aff", "788d53ce"];
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")

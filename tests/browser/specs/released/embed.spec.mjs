@@ -175,3 +175,16 @@ test("a frame steps through its story, takes an accent, and hands keys over", as
   await page.keyboard.press(CLICKER.key.key);
   await heard(page, { event: "key", ...CLICKER.key });
 });
+
+test("a figure takes its control from attributes, from a code block or from its frame's address", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1440, height: 2400 });
+  await page.goto(`${site}01fed926/embed.html`);
+  for (const [frame, name, value] of [["#nodes iframe", "Servers", /^3\b/], ["#block iframe", "Votes", /^2\b/], ["#frame", "Crash", /^120\b/]]) {
+    await expect(page.frameLocator(frame).getByRole("slider", { name })).toHaveAttribute("aria-valuetext", value);
+  }
+  await page.frameLocator("#nodes iframe").getByRole("slider", { name: "Servers" }).press("End");
+  await expect.poll(() => page.locator("#nodes").evaluate((run) => run.scenario)).toMatchObject({ nodes: 7 });
+
+  await expect.poll(() => page.locator("#none").evaluate((run) => run.currentTime)).toBe(0.6);
+  await expect(page.frameLocator("#none iframe").getByRole("slider")).toHaveCount(0);
+});

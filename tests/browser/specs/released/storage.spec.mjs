@@ -111,6 +111,20 @@ test("a shared draft is restored with a note, and without later practice", async
   await expect(editor(page)).not.toContainText("// By Cy");
 });
 
+test("each student's homework comes back under their name, and the next student gets the teacher's code", async ({ page }) => {
+  await revisit(page, JSON.parse(frozen("01fed926/storage.json")));
+  for (const name of ["Ann Lee", "Bo"]) {
+    await expect(editor(page)).toContainText("// A hint from the teacher");
+    await expect(editor(page)).not.toContainText("// By ");
+    await page.getByRole("textbox", { name: "Your name" }).fill(name.toLowerCase());
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("banner")).toContainText(`${name} · `);
+    await expect(editor(page).getByText(/^\/\/ By /)).toHaveText([`// By ${name}`]);
+    await page.locator("header").getByRole("button", { name: "Submit", exact: true }).click();
+    await page.getByRole("button", { name: "Not you?" }).click();
+  }
+});
+
 test("a student's code and passed exercises come back", async ({ page }) => {
   const items = JSON.parse(frozen("ea51be13/storage.json"));
   await revisit(page, items, "./#scenario=script/election");
