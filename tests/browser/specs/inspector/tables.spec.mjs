@@ -6,9 +6,20 @@ import { inspector, linkTo, node, open, playhead, setup, tab, timeOf, traceAfter
 const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenario })}`;
 const index = (page, name) => inspector(page).locator(".log thead th").getByText(String(name), { exact: true });
 
-/** Turns the wheel over an element. */
+/**
+ * Turns the wheel over a box that can scroll in that direction.
+ *
+ * Chromium can defer a single wheel event to the next frame without requesting that frame. On an idle page, the box then
+ * never scrolls. Frames are therefore requested until it does.
+ */
 async function wheel(page, element, across, down) {
   await element.hover();
+  await element.evaluate((box) => {
+    let frame;
+    const request = () => (frame = requestAnimationFrame(request));
+    request();
+    box.addEventListener("scroll", () => cancelAnimationFrame(frame), { once: true });
+  });
   await page.mouse.wheel(across, down);
 }
 
