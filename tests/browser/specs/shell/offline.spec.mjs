@@ -26,7 +26,7 @@ const test = base.extend({
       unlinkSync(live);
       symlinkSync(next, live, "junction");
     };
-    await use({ address: `http://127.0.0.1:${server.address().port}${SUB_PATH}`, update });
+    await use({ address: `http://127.0.0.1:${server.address().port}${SUB_PATH}`, update, hold: (name) => hold(server, name) });
     server.close();
     rmSync(folder, { recursive: true });
   },
@@ -43,6 +43,18 @@ function asPublicHost(server) {
     }
     answer(request, response);
   });
+}
+
+/** Holds back the requests for a file until the returned function is called. */
+function hold(server, name) {
+  const [answer] = server.listeners("request");
+  let release;
+  const released = new Promise((done) => (release = done));
+  server.removeAllListeners("request").on("request", async (request, response) => {
+    if (request.url === SUB_PATH + name) await released;
+    answer(request, response);
+  });
+  return release;
 }
 
 /** Makes another version of a page: whatever is named after its contents has another name, and the title says so. */
@@ -120,12 +132,18 @@ test("an update leaves what is open whole, and is there at the next visit, also 
   await page.evaluate(() => navigator.serviceWorker.ready);
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe("activated");
   const oldWorker = await page.evaluateHandle(() => navigator.serviceWorker.controller);
+  const releaseWorker = site.hold("offline.js");
   site.update();
   const next = await page.context().newPage();
   await open(next, site.address);
   expect(await version(next)).toBe("next");
+  // The visit ends before the new worker arrives, for two reasons. Chromium may postpone its check for an update until then.
+  // And a request during the takeover restarts the old worker, which then stays active because a debugger is attached to it.
+  await next.goto("about:blank");
+  releaseWorker();
   // The new cache exists before it is filled. The new worker takes over only once it has every file.
   await expect.poll(() => oldWorker.evaluate(({ state }) => state)).toBe("redundant");
+  await open(next, site.address);
   await keeps(next, 2);
   // The server has none of its files any more.
   await explore(page);
