@@ -12,7 +12,8 @@
 //! [`survive`] (what real clusters survive), `lookup` (text search in the gallery),
 //! [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
 //! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
-//! fields), [`task`] (long computations in slices), [`view`] (pictures), `figure` (a run with one control),
+//! fields), [`task`] (long computations in slices), `rounds` (who asked, who answered, and the result),
+//! [`view`] (pictures), `figure` (a run with one control),
 //! `diagnosis` (the wrong step of a script), [`tell`] (the narrator), [`draw`] (drawing
 //! for the page and for files), [`ask`] (questions of programs, answered as JSON), [`class`] (students' work and its
 //! grades), [`session`] (the actions of a person). Two more packages use the library: `src/page`, the
@@ -33,6 +34,8 @@ pub mod figure;
 pub mod history;
 #[doc(hidden)]
 pub mod lookup;
+#[doc(hidden)]
+pub mod rounds;
 pub mod scenario;
 pub mod script;
 pub mod search;

@@ -600,3 +600,13 @@ fn a_sweep_warns_about_seconds_without_a_unit() {
         assert_eq!((code(&swept), err(&swept).contains("in seconds")), (0, warns), "{}", err(&swept));
     }
 }
+
+#[test]
+fn run_prints_rounds_in_the_order_of_their_start() {
+    let output = ran(&["run", "raft/in-both", "--format", "rounds"]);
+    let text = String::from_utf8(output.stdout).expect("UTF-8");
+    let rounds: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
+    assert!(rounds.is_sorted_by_key(|round| round["at"].as_f64()));
+    let election = r#""node":"S3","message":"RequestVote","result":"won","votes":3,"needed":3,"answers":{"S1":"down","S2":"late","S3":"yes","S4":"yes","S5":"yes"}"#;
+    assert!(text.contains(election), "{text}");
+}

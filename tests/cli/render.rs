@@ -295,3 +295,30 @@ fn a_name_that_promises_another_format_is_refused_before_the_scenario_is_read() 
         assert!(fs::read_to_string(path).expect("a picture").starts_with("<svg"), "{name}");
     }
 }
+
+#[test]
+fn since_and_hide_choose_the_part_of_a_sequence_diagram() {
+    let drawn = |options: &[&str]| {
+        let text = rendered(&[&["raft/in-both", "--at", "560"], options].concat());
+        texts(&Document::parse(&text).expect("well-formed XML"), "text").join("\n")
+    };
+    let (whole, late) = (drawn(&["--since", "0"]), drawn(&["--since", "450"]));
+    assert!(whole.contains("Election, term 1") && !whole.contains("Earlier messages"), "{whole}");
+    assert!(
+        !late.contains("term 1") && late.contains("Election, term 2") && late.contains("Earlier messages"),
+        "{late}"
+    );
+    let hidden = drawn(&["--since", "450", "--hide", "requestvote"]);
+    assert!(
+        !hidden.contains("Election") && hidden.contains("Append") && hidden.contains("Hidden: requestvote."),
+        "{hidden}"
+    );
+    assert!(refusal(&["raft/in-both", "--hide", "Vote"]).contains("Cannot hide Vote"));
+    assert!(
+        refusal(&["raft/in-both", "--since", "600", "--at", "560"]).contains("after the time of the image")
+    );
+    assert!(
+        refusal(&["raft/in-both", "--since", "0", "--view", "scene"])
+            .contains("only applies to the Sequence view")
+    );
+}

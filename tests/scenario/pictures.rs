@@ -210,8 +210,12 @@ fn the_sequence_diagram_has_lamport_and_vector_clocks() {
     let mut stamps = |clocks| {
         let look = |sight: &mut Sight| (sight.view, sight.clocks) = (View::Sequence, clocks);
         let (stage, _) = drawn(&scenario, &mut *run, Moment::Time(Time::ms(45)), look);
-        let steps = stage.drawing().things.iter().filter(|thing| matches!(thing.target, Target::Step(_)));
-        steps.filter_map(|step| Some(step.name.split_once(", ")?.1.to_owned())).collect::<Vec<_>>()
+        let things = stage.drawing().things.iter();
+        let steps = things.filter(|thing| matches!(thing.target, Target::Step(_) | Target::Answer(_)));
+        let ends = steps.filter_map(|step| step.name.split(' ').next_back());
+        ends.filter(|end| end.ends_with(|last: char| last == ']' || last.is_ascii_digit()))
+            .map(str::to_owned)
+            .collect::<Vec<_>>()
     };
     assert_eq!(stamps(Clocks::Lamport), ["1", "2", "3", "4"]);
     assert_eq!(stamps(Clocks::Vector), ["[1,0,0]", "[1,1,0]", "[2,1,0]", "[2,2,0]"]);

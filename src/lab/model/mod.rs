@@ -26,6 +26,8 @@ mod operation;
 pub mod picture;
 mod protocol;
 mod quote;
+#[doc(hidden)]
+pub mod rounds;
 mod rule;
 mod settings;
 mod signed;

@@ -1,6 +1,7 @@
 //! A protocol's description: all that menus, pictures and checks need to know of a protocol, so that none of
 //! them has to know its name.
 
+use super::rounds::RoundTable;
 use super::{ArgKind, Rule, RuleWord, Setting, SettingKind, Text};
 use std::fmt;
 
@@ -35,6 +36,9 @@ pub struct Spec {
     pub flaws: &'static [Flaw],
     /// What it has for tolerating liars; `None` if it tolerates crashes only.
     pub byzantine: Option<Byzantine>,
+    /// How its messages and rules form rounds. Without a table, each broadcast is a round without a tally.
+    #[doc(hidden)]
+    pub rounds: &'static [&'static RoundTable],
 }
 
 /// The description of a protocol that tolerates liars with less than a third of the weight.
@@ -100,7 +104,16 @@ impl Spec {
             settings: &[],
             flaws: &[],
             byzantine: None,
+            rounds: &[],
         }
+    }
+
+    /// The words with which a sequence diagram mentions the rule of this name, if it does.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn note(&self, rule: &str) -> Option<Text> {
+        let mut notes = self.rounds.iter().flat_map(|table| table.notes);
+        notes.find(|(rules, _)| rules.contains(&rule)).map(|(_, text)| *text)
     }
 
     /// Whether a name can be the id of a protocol: lower-case letters, digits and hyphens, a letter first.

@@ -74,6 +74,7 @@ mod messages;
 mod operation;
 mod picture;
 mod replica;
+mod rounds;
 mod spec;
 #[cfg(test)]
 mod tests;

@@ -71,6 +71,7 @@ mod factor;
 mod graph;
 mod picture;
 pub mod properties;
+mod rounds;
 mod spec;
 mod why;
 

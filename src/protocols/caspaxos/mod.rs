@@ -85,6 +85,7 @@ mod messages;
 mod picture;
 pub mod properties;
 mod proposer;
+mod rounds;
 mod spec;
 #[cfg(test)]
 mod tests;

@@ -143,6 +143,7 @@ mod messages;
 mod node;
 mod picture;
 mod roles;
+mod rounds;
 mod site;
 mod spec;
 mod termination;

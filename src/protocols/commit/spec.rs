@@ -1,6 +1,6 @@
 //! The fixed properties of the three protocols: their phases, roles, timers and settings, and their names.
 
-use super::{Message, Why};
+use super::{Message, Why, rounds};
 use crate::model::declare::{choices, number, phases, range, roles, settings, switch, timers};
 use crate::model::{ArgKind, Epoch, Flaw, MeetRule, PhaseWord, Source, Spec};
 use crate::papers;
@@ -39,6 +39,7 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
         },
     ],
     byzantine: None,
+    rounds: &[&rounds::TWO_PHASE, &rounds::NOTES],
 };
 
 /// The fixed properties of three-phase commit.
@@ -75,6 +76,7 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
         },
     ],
     byzantine: None,
+    rounds: &[&rounds::THREE_PHASE, &rounds::NOTES],
 };
 
 /// The fixed properties of Paxos Commit.
@@ -116,6 +118,7 @@ pub(super) const PAXOS: &Spec = &Spec {
         },
     ],
     byzantine: None,
+    rounds: &[&rounds::PAXOS, &rounds::NOTES],
 };
 
 const EPOCH: Epoch = Epoch { name: text!("epoch", "transaction"), kind: ArgKind::Ballot };

@@ -81,6 +81,7 @@ mod member;
 mod messages;
 mod picture;
 mod properties;
+mod rounds;
 mod spec;
 mod store;
 #[cfg(test)]

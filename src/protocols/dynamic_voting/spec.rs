@@ -36,6 +36,7 @@ pub(super) const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: None,
+    rounds: &[&super::rounds::ROUNDS],
 };
 
 roles! {

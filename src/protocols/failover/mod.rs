@@ -64,6 +64,7 @@ mod picture;
 mod primary;
 mod properties;
 mod replica;
+mod rounds;
 mod shipping;
 #[cfg(test)]
 mod tests;

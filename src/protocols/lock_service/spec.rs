@@ -37,6 +37,7 @@ pub const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: None,
+    rounds: &[&locking::rounds::ROUNDS, &raft::rounds::ROUNDS],
 };
 
 const RULES: &[RuleWord] = &joined_rules::<{ locking::Why::WORDS.len() + raft::Why::WORDS.len() }>(

@@ -13,6 +13,7 @@ crate::model::translations!(crate::locking);
 
 pub mod messages;
 pub(crate) mod picture;
+pub(crate) mod rounds;
 mod section;
 mod spec;
 mod storage;

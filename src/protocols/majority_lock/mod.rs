@@ -62,6 +62,7 @@ crate::model::translations!(crate::majority_lock);
 
 pub(crate) mod entry;
 mod node;
+mod rounds;
 mod spec;
 #[cfg(test)]
 mod tests;

@@ -107,6 +107,7 @@ mod messages;
 mod node;
 mod picture;
 pub mod properties;
+mod rounds;
 mod spec;
 #[cfg(test)]
 mod tests;

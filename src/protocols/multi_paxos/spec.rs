@@ -48,6 +48,7 @@ pub const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: None,
+    rounds: &[&super::rounds::ROUNDS],
 };
 
 phases! {

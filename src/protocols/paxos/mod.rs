@@ -72,6 +72,7 @@ mod learner;
 mod messages;
 mod picture;
 mod proposer;
+mod rounds;
 mod spec;
 mod why;
 

@@ -32,6 +32,7 @@ pub const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: None,
+    rounds: &[&super::rounds::ROUNDS],
 };
 
 phases! {

@@ -62,6 +62,7 @@ mod invariants;
 mod messages;
 mod order;
 mod picture;
+mod rounds;
 mod spec;
 mod store;
 #[cfg(test)]

@@ -43,6 +43,7 @@ pub(super) const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: Some(Byzantine::new(text!("slot", "number"), text!("epoch", "view"), PASSED_ON)),
+    rounds: &[&super::rounds::ROUNDS],
 };
 
 phases! {

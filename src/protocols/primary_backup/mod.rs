@@ -67,6 +67,7 @@ mod messages;
 mod picture;
 mod primary;
 pub mod properties;
+mod rounds;
 mod spec;
 #[cfg(test)]
 mod tests;

@@ -41,6 +41,7 @@ pub const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: &[],
     byzantine: None,
+    rounds: &[&super::rounds::ROUNDS],
 };
 
 phases! {

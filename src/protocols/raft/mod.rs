@@ -135,6 +135,7 @@ mod node;
 pub(crate) mod picture;
 mod properties;
 mod reads;
+pub(crate) mod rounds;
 mod server;
 mod snapshots;
 mod spec;

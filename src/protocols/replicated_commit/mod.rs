@@ -104,6 +104,7 @@ mod office;
 mod participant;
 mod picture;
 pub mod properties;
+mod rounds;
 mod server;
 mod spec;
 #[cfg(test)]

@@ -46,6 +46,7 @@ pub const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: None,
+    rounds: &[&super::rounds::ROUNDS, &raft::rounds::ROUNDS],
 };
 
 const RULES: &[RuleWord] = &joined_rules::<{ Why::WORDS.len() + raft::Why::WORDS.len() }>(

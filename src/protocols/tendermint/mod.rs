@@ -64,6 +64,7 @@ mod picture;
 mod properties;
 mod rotation;
 mod round;
+mod rounds;
 mod spec;
 mod store;
 #[cfg(test)]

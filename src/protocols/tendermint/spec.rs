@@ -40,6 +40,7 @@ pub(super) const SPEC: Spec = Spec {
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
     byzantine: Some(Byzantine::new(text!("epoch", "height"), text!("round", "round"), PASSED_ON)),
+    rounds: &[&super::rounds::ROUNDS],
 };
 
 phases! {

@@ -103,6 +103,7 @@ mod messages;
 mod picture;
 pub mod properties;
 mod replica;
+mod rounds;
 mod shelf;
 mod spec;
 mod why;

@@ -68,6 +68,7 @@ pub(crate) mod entry;
 mod motions;
 mod picture;
 pub mod properties;
+mod rounds;
 mod spec;
 #[cfg(test)]
 mod tests;

@@ -125,6 +125,7 @@ mod messages;
 mod node;
 mod picture;
 pub mod properties;
+mod rounds;
 mod server;
 mod spec;
 #[cfg(test)]

@@ -97,7 +97,7 @@ fn asked(object: &mut Value, command: Command) {
     object["op"] = command.op.to_string().into();
 }
 
-fn args(names: &[(&str, ArgKind)], fact: &Fact, lang: Lang) -> Value {
+pub(super) fn args(names: &[(&str, ArgKind)], fact: &Fact, lang: Lang) -> Value {
     // Collecting them would sort them first, which takes more code than all else here.
     let mut args = Map::new();
     for ((name, kind), packed) in names.iter().zip(fact.args) {

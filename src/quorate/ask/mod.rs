@@ -23,6 +23,8 @@ mod history;
 pub(crate) mod job;
 pub(crate) mod link;
 pub(crate) mod render;
+#[cfg(feature = "cli")]
+pub(crate) mod rounds;
 pub(crate) mod sweep;
 
 pub use export::{Export, Format as TraceFormat};

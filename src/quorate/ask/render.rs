@@ -1,13 +1,14 @@
 //! A moment of a run, a part of it, its story or a figure as an SVG picture.
 
 use super::{Place, Run, Wrong, lang, opened, parse, time};
-use crate::draw::{Picture, Show, Theme};
+use crate::draw::{Excerpt, Picture, Show, Theme};
 use crate::figure::Figure;
 use crate::history::recording;
 use crate::model::{Lang, Time};
 use crate::scenario::{Fields, Refusal, Scenario, View, Words, words};
 use crate::sim::Moment;
 use crate::survive::lacks_run;
+use crate::view::sequence::unknown_kind;
 
 /// The width of a picture in pixels: the least, the default and the most.
 pub(crate) const WIDTH_MIN: u16 = 240;
@@ -15,6 +16,8 @@ pub(crate) const WIDTH_USUAL: u16 = 800;
 pub(crate) const WIDTH_MAX: u16 = 4_000;
 /// The most characters in the option `vary`.
 const VARY_MAX: usize = 4_000;
+/// The most characters in the option `hide`.
+const HIDE_MAX: usize = 1_000;
 
 const SHOWS: [(&str, Show); 4] =
     [("watch", Show::Watch), ("stage", Show::Stage), ("lanes", Show::Lanes), ("both", Show::Both)];
@@ -22,7 +25,7 @@ const THEMES: [(&str, Theme); 3] = [("light", Theme::Light), ("dark", Theme::Dar
 const GROUNDS: [(&str, bool); 2] = [("own", true), ("none", false)];
 
 /// The part of a run that a picture shows.
-pub(crate) struct Shot {
+pub(crate) struct Shot<'a> {
     /// The moment; of an animation, the one for readers who prefer reduced motion.
     pub at: Option<Time>,
     /// The moment that the scenario's link names.
@@ -31,14 +34,50 @@ pub(crate) struct Shot {
     pub film: Option<(Time, Time)>,
     /// The view of a still picture; `None`: the one that the story chooses.
     pub view: Option<View>,
+    /// The part of the run in a sequence diagram.
+    pub excerpt: Excerpt<'a>,
 }
 
-impl Shot {
+impl Shot<'_> {
+    /// The view that was asked for. Choosing a part of the run asks for the sequence diagram.
+    fn view(&self) -> Option<View> {
+        self.view.or((self.excerpt != Excerpt::default()).then_some(View::Sequence))
+    }
+
+    /// Checks the options `since` and `hide`. Returns the name of the wrong one, and a sentence.
+    pub(crate) fn check(&self, scenario: &Scenario) -> Result<(), (&'static str, Words)> {
+        let Excerpt { since, hide } = self.excerpt;
+        if self.excerpt != Excerpt::default() && self.view() != Some(View::Sequence) {
+            let option = if since.is_some() { "since" } else { "hide" };
+            return Err((option, words!("`{option}` only applies to the Sequence view.", option)));
+        }
+        if let Some((since, at)) = since.zip(self.at.or(self.linked)).filter(|(since, at)| since > at) {
+            let [since, at] = [since, at].map(Time::as_ms);
+            return Err((
+                "since",
+                words!("`since` is {since} ms, which is after the time of the image, {at} ms.", since, at),
+            ));
+        }
+        match unknown_kind(scenario.spec(), hide, Lang::En) {
+            Some(_) => Err((
+                "hide",
+                Words::each(|lang| unknown_kind(scenario.spec(), hide, lang).unwrap_or_default()),
+            )),
+            None => Ok(()),
+        }
+    }
+
     /// Runs the scenario and draws it. `None` if the animation is empty, or `at` is outside it.
     pub(crate) fn draw(&self, picture: &Picture, scenario: &Scenario) -> Option<String> {
         let mut run = Run::of(scenario).cluster;
         let Some((from, until)) = self.film else {
-            return Some(picture.poster(scenario, &mut *run, self.at.or(self.linked), self.view));
+            return Some(picture.poster(
+                scenario,
+                &mut *run,
+                self.at.or(self.linked),
+                self.view(),
+                self.excerpt,
+            ));
         };
         let (at, end) = (self.at.unwrap_or(from), until.min(run.end()));
         (from <= at && at <= until && from < end).then(|| {
@@ -49,13 +88,19 @@ impl Shot {
 
     /// Draws the poster of the figure with this attribute `vary`.
     pub(crate) fn figure(&self, picture: &Picture, scenario: &Scenario, vary: &str) -> Result<String, Words> {
-        let view = self.view.unwrap_or(View::Scene);
+        let view = self.view().unwrap_or(View::Scene);
         let figure = Figure::new(scenario, vary, view)?;
         let scenario = figure.scenario(figure.initial());
         let mut run = Run::of(&scenario).cluster;
         let statement = figure.statement(&scenario, &*run);
         let at = self.at.or(self.linked).unwrap_or(statement.at);
-        Ok(picture.figure(&scenario, &mut *run, at, &figure, statement.sentence.get(picture.lang)))
+        Ok(picture.figure(
+            &scenario,
+            &mut *run,
+            (at, self.excerpt),
+            &figure,
+            statement.sentence.get(picture.lang),
+        ))
     }
 }
 
@@ -72,15 +117,17 @@ pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) ->
 }
 
 /// Draws a recording, or a text that [`scenario`](super::scenario()) reads, as SVG. The options are those of
-/// `quorate render`: `at`, `from` and `to` in ms, `story`, `panels`, `vary`, `show`, `view`, `theme`, `ground`, `width` and `lang`.
+/// `quorate render`: `at`, `since`, `from` and `to` in ms, `story`, `panels`, `vary`, `show`, `view`, `hide`, `theme`, `ground`, `width` and `lang`.
 ///
 /// # Errors
 /// If the text has no run, or an option is unknown or has a wrong value.
 pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     let (scenario, linked) = played(text)?;
     let options = parse(options)?;
-    let known =
-        ["at", "from", "to", "story", "panels", "vary", "show", "view", "theme", "ground", "width", "lang"];
+    let known = [
+        "at", "from", "to", "story", "panels", "vary", "show", "view", "theme", "ground", "width", "lang",
+        "since", "hide",
+    ];
     let options = Place::named("options", &options).fields(&known)?;
     let width = options.get("width").map(|place| place.count(WIDTH_MIN.into(), WIDTH_MAX.into()));
     let picture = Picture {
@@ -92,7 +139,10 @@ pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     };
     let at = time(&options, "at", scenario.duration)?;
     let (film, view) = (film(&options, &scenario)?, named(&options, "view", &View::NAMED)?);
-    let shot = Shot { at, linked, film, view };
+    let hide = options.get("hide");
+    let hide = hide.as_ref().map_or(Ok(""), |place| place.text(HIDE_MAX))?;
+    let excerpt = Excerpt { since: time(&options, "since", scenario.duration)?, hide };
+    let shot = Shot { at, linked, film, view, excerpt };
     let is_set = |name| options.get(name).map_or(Ok(false), |place| place.flag());
     let (is_story, has_panels) = (is_set("story")?, is_set("panels")?);
     let refused =
@@ -102,8 +152,9 @@ pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
         named(&options, "show", &SHOWS[..2])?;
         names.iter().try_for_each(|name| options.forbid(name, Words::only(Lang::En, expected)))
     };
+    shot.check(&scenario).map_err(|(option, why)| refused(&format!("options.{option}"), why))?;
     if is_story || has_panels {
-        forbid(&["at", "from", "view", "vary"], "omitted for a story")?;
+        forbid(&["at", "from", "view", "vary", "since", "hide"], "omitted for a story")?;
         return story(&picture, &scenario, has_panels).map_err(|why| refused("story", why));
     }
     if let Some(vary) = options.get("vary") {
@@ -141,7 +192,9 @@ fn film(options: &Fields<'_>, scenario: &Scenario) -> Result<Option<(Time, Time)
     if !options.has("from") && !options.has("to") {
         return Ok(None);
     }
-    options.forbid("view", Words::only(Lang::En, "omitted for an animation"))?;
+    for name in ["view", "since", "hide"] {
+        options.forbid(name, Words::only(Lang::En, "omitted for an animation"))?;
+    }
     let end = |name| super::moment(&options.need(name), scenario.duration);
     Ok(Some((end("from")?, end("to")?)))
 }

@@ -117,8 +117,8 @@ enum Command {
     Run {
         /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
-        /// The trace format: plain text, one JSON object per event, a CSV table, or a log with vector clocks
-        /// for ShiViz.
+        /// The trace format: plain text, one JSON object per event, a CSV table, a log with vector clocks
+        /// for ShiViz, or one JSON object per round with each voter's answer and the result.
         #[arg(long, value_enum, default_value = "text")]
         format: Format,
         /// Print each event as a JSON object. Short for `--format json`.
@@ -269,15 +269,18 @@ enum Format {
     Csv,
     #[value(name = "shiviz")]
     ShiViz,
+    Rounds,
 }
 
-impl From<Format> for TraceFormat {
-    fn from(format: Format) -> Self {
-        match format {
-            Format::Text => Self::Text,
-            Format::Json => Self::Json,
-            Format::Csv => Self::Csv,
-            Format::ShiViz => Self::ShiViz,
+impl Format {
+    /// The format of the events; `None` if it lists something else.
+    const fn of_events(self) -> Option<TraceFormat> {
+        match self {
+            Self::Text => Some(TraceFormat::Text),
+            Self::Json => Some(TraceFormat::Json),
+            Self::Csv => Some(TraceFormat::Csv),
+            Self::ShiViz => Some(TraceFormat::ShiViz),
+            Self::Rounds => None,
         }
     }
 }
@@ -387,7 +390,7 @@ impl Command {
         match self {
             Self::Run { scenario, format, json, digest, seed, until } => {
                 let format = if json { Format::Json } else { format };
-                run(&scenario, (!digest).then(|| format.into()), seed, until, lang, out)
+                run(&scenario, (!digest).then_some(format), seed, until, lang, out)
             }
             Self::Tell { scenario } => tell::tell(&scenario, lang, out),
             Self::Verify { scenarios, links: None, .. } => verify::verify(&scenarios, lang, out),
@@ -478,7 +481,7 @@ const PIECE: usize = 1_000;
 /// Prints the trace of a run, or only its fingerprint if no format is given.
 fn run(
     name: &str,
-    format: Option<TraceFormat>,
+    format: Option<Format>,
     seed: Option<u64>,
     until: Option<f64>,
     lang: Lang,
@@ -495,16 +498,18 @@ fn run(
     let run = ask::Run::of(&scenario);
     let trace = run.cluster.trace();
     let mut printed = Ok(());
-    if let Some(format) = format {
-        if let Some(legend) = scenario.trace_legend(lang) {
-            complain(&format_args!("{name}: {legend}"));
-        }
+    if let Some(legend) = scenario.trace_legend(lang).filter(|_| format.is_some()) {
+        complain(&format_args!("{name}: {legend}"));
+    }
+    if let Some(format) = format.and_then(Format::of_events) {
         let (mut export, mut piece, mut goes_on) = (Export::new(format, lang), String::new(), true);
         while goes_on && printed.is_ok() {
             goes_on = export.write(trace, scenario.spec(), PIECE, &mut piece);
             printed = out.write_all(piece.as_bytes());
             piece.clear();
         }
+    } else if format.is_some() {
+        printed = ask::rounds::lines(&*run.cluster).try_for_each(|line| writeln!(out, "{line}"));
     } else {
         printed = writeln!(out, "{}", run.digest());
     }

@@ -2,7 +2,7 @@
 
 use super::{Failure, output, source, span};
 use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL, story};
-use crate::draw::{Picture, Show, Theme};
+use crate::draw::{Excerpt, Picture, Show, Theme};
 use crate::model::{Lang, Span, Time, said};
 use crate::scenario::{View, Words};
 use clap::{Args, ValueEnum};
@@ -30,11 +30,11 @@ pub(crate) struct Render {
     to: Option<f64>,
     /// Draw the scenario's story as a looping animation that shows each sentence long enough to read it.
     /// Viewers who prefer reduced motion see a single step instead.
-    #[arg(long, conflicts_with_all = ["at", "from", "to", "view", "vary"])]
+    #[arg(long, conflicts_with_all = ["at", "from", "to", "view", "vary", "since", "hide"])]
     story: bool,
     /// Draw the story as numbered still images with captions, which also include each step's `more` text.
     /// The panels wrap to fit --width.
-    #[arg(long, conflicts_with_all = ["at", "from", "to", "view", "vary"])]
+    #[arg(long, conflicts_with_all = ["at", "from", "to", "view", "vary", "since", "hide"])]
     panels: bool,
     /// Draw the poster for a figure with this `vary` attribute, such as `nodes=1..7` or `none`. It shows the
     /// diagram and the outcome for the figure's initial value.
@@ -50,6 +50,14 @@ pub(crate) struct Render {
     /// The diagram view. Defaults to the view that the story selects at that time, or to the Scene view.
     #[arg(long, value_enum, conflicts_with = "from")]
     view: Option<Sight>,
+    /// Begin the sequence diagram at this time, in ms. By default it shows the exchange that leads to --at.
+    /// Implies --view sequence.
+    #[arg(long, value_name = "MS", allow_negative_numbers = true, conflicts_with = "from")]
+    since: Option<f64>,
+    /// Leave these kinds of message out of the sequence diagram, such as `PreVote,Commit`. Their replies are
+    /// left out too. Implies --view sequence.
+    #[arg(long, value_name = "MESSAGES", conflicts_with = "from")]
+    hide: Vec<String>,
     /// The colour theme.
     #[arg(long, value_enum, default_value = "auto")]
     theme: Colours,
@@ -78,7 +86,7 @@ enum Part {
 enum Sight {
     /// The nodes with their state.
     Scene,
-    /// A sequence diagram of the messages up to the selected time.
+    /// A sequence diagram of the rounds that lead to the selected time.
     Sequence,
     /// Only the quorums.
     Quorums,
@@ -118,7 +126,9 @@ impl Render {
         };
         let film = time("--from", self.from)?.zip(time("--to", self.to)?);
         let view = self.view.map(|view| View::NAMED[view as usize].1);
-        let shot = Shot { at: time("--at", self.at)?, linked, film, view };
+        let hide = self.hide.join(",");
+        let excerpt = Excerpt { since: time("--since", self.since)?, hide: &hide };
+        let shot = Shot { at: time("--at", self.at)?, linked, film, view, excerpt };
         let picture = Picture {
             show: match self.show {
                 Part::Watch => Show::Watch,
@@ -136,6 +146,7 @@ impl Render {
             has_ground: self.ground == Ground::Own,
         };
         let refused = |why: Words| Failure::Input(why.get(lang).to_owned());
+        shot.check(&scenario).map_err(|(_, why)| refused(why))?;
         let text = match &self.vary {
             Some(vary) => Some(shot.figure(&picture, &scenario, vary).map_err(refused)?),
             None if is_story => Some(story(&picture, &scenario, self.panels).map_err(refused)?),

@@ -44,5 +44,7 @@ pub use pen::{Colour, Label, Letters, Line, Pen};
 pub use picture::{Picture, Seen, Show};
 pub use shape::{Shape, round};
 pub use stage::{Clocks, Drawing, Moment, Sight, Stage, Target, Thing, Tie, fill, tied};
+#[doc(hidden)]
+pub use stage::{CrashPosition, Excerpt, Sequence};
 pub use svg::Theme;
 pub(crate) use svg::escaped as xml_escaped;

@@ -3,7 +3,8 @@
 use super::film::{Film, NAME};
 use super::svg::{Strokes, Theme, Writer, escaped};
 use super::{
-    Bars, Shape, Sight, Stage, broken, flag, hatches, name_size, named, pane, pane_label, round, sign, ticks,
+    Bars, Excerpt, Shape, Sight, Stage, broken, flag, hatches, name_size, named, pane, pane_label, round,
+    sign, ticks,
 };
 use crate::model::picture::Layout;
 use crate::model::{Fingerprint, Lang, Time};
@@ -76,24 +77,33 @@ impl Picture {
     /// Like [`draw`](Self::draw), with lanes that were read before, or a part of them.
     #[must_use]
     pub fn draw_with(&self, seen: &Seen, history: History) -> String {
+        self.draw_as(seen, history, self.staged_view(seen))
+    }
+
+    /// The view that the story chooses at a moment.
+    pub(super) fn staged_view(&self, seen: &Seen) -> View {
         let beat = self.stop(seen).and_then(|stop| stop.said.beat());
-        let staging = beat.and_then(|beat| seen.scenario.staging(beat));
-        self.draw_as(seen, history, staging.map_or(View::Scene, |staging| staging.view))
+        beat.and_then(|beat| seen.scenario.staging(beat)).map_or(View::Scene, |staging| staging.view)
     }
 
     /// Like [`draw_with`](Self::draw_with), with this view on the stage, whichever the story chooses.
     #[must_use]
     pub fn draw_as(&self, seen: &Seen, history: History, view: View) -> String {
+        self.draw_excerpt(seen, history, view, Excerpt::default())
+    }
+
+    /// Like [`draw_as`](Self::draw_as), with a chosen part of the run in a sequence diagram.
+    pub(super) fn draw_excerpt(&self, seen: &Seen, history: History, view: View, excerpt: Excerpt) -> String {
         let (layout, mut stage) = (seen.scenario.layout(), Stage::default());
-        let mut sight = self.sight(&layout, seen.run, seen.frame);
-        sight.view = view;
+        let mut sight = Sight { view, excerpt, grows: true, ..self.sight(&layout, seen.run, seen.frame) };
         sight.shown =
             self.stop(seen).map(|stop| stop.highlighted(seen.scenario, seen.run)).unwrap_or_default();
         sight.is_blamed = self.stop(seen).is_some_and(|stop| stop.blames(sight.shown));
         sight.message = seen.stop.and_then(|stop| stop.message(seen.scenario, seen.frame));
         stage.set(&sight);
         let words = self.described(seen, &stage.drawing().spoken);
-        self.file(seen, history, None, stage.still(&sight), &self.title(seen), &words)
+        let height = stage.drawing().height.unwrap_or(self.height());
+        self.file(seen, history, None, (stage.still(&sight), height), &self.title(seen), &words)
     }
 
     /// A part of a run as an animated SVG file. For viewers without motion it shows the present moment of
@@ -117,7 +127,7 @@ impl Picture {
         } else {
             layout.names(self.lang).apply(&told.join("\n"))
         };
-        self.file(&seen, History::default(), Some(film), stage, &title, &words)
+        self.file(&seen, History::default(), Some(film), (stage, self.height()), &title, &words)
     }
 
     /// The height of the stage in pixels.
@@ -138,14 +148,14 @@ impl Picture {
         seen: &Seen,
         history: History,
         mut film: Option<Film>,
-        stage: Shape,
+        (stage, stage_height): (Shape, f64),
         title: &str,
         words: &str,
     ) -> String {
         let mut writer = Writer::new(self.theme);
         let mut height = 0.0;
         if self.show != Show::Lanes {
-            height = self.height();
+            height = stage_height;
             self.put_ground(&mut writer, (0.0, height), "var(--paper)");
             writer.put(&stage, DESK);
         }

@@ -1,7 +1,7 @@
 //! Posters: the still images that stand in for embedded runs and figures.
 
 use super::caption::Caption;
-use super::{Picture, Seen, Show, Sight, Stage};
+use super::{Excerpt, Picture, Seen, Show, Sight, Stage};
 use crate::figure::Figure;
 use crate::model::Time;
 use crate::scenario::{Scenario, View};
@@ -20,6 +20,7 @@ impl Picture {
         run: &mut dyn Cluster,
         at: Option<Time>,
         view: Option<View>,
+        excerpt: Excerpt,
     ) -> String {
         // While a story is told, the picture stops at the event of the stop, not at the last event of that
         // time.
@@ -33,10 +34,7 @@ impl Picture {
         let frame =
             frame_at(stop.map_or(Moment::Time(at.unwrap_or(scenario.start)), |stop| stop.moment(run)), run);
         let seen = Seen { scenario, run, frame: &frame, stop, won: None };
-        match view {
-            None => self.draw(&seen),
-            Some(view) => self.draw_as(&seen, Default::default(), view),
-        }
+        self.draw_excerpt(&seen, Default::default(), view.unwrap_or_else(|| self.staged_view(&seen)), excerpt)
     }
 
     /// Draws the diagram of a figure at a time, with a sentence below it.
@@ -45,7 +43,7 @@ impl Picture {
         &self,
         scenario: &Scenario,
         run: &mut dyn Cluster,
-        at: Time,
+        (at, excerpt): (Time, Excerpt),
         figure: &Figure,
         sentence: &str,
     ) -> String {
@@ -58,6 +56,7 @@ impl Picture {
             shows_overlap: figure.shows_overlap(),
             is_told: true,
             is_figure: true,
+            excerpt,
             ..self.sight(&layout, run, &frame)
         };
         let (mut stage, mut caption) = (Stage::default(), Caption::new(self.width, height + 6.0));

@@ -8,11 +8,12 @@ use super::shape::round;
 use std::collections::BTreeMap;
 
 /// The stylesheets, in the order in which the page loads them.
-const SHEETS: [&str; 4] = [
+const SHEETS: [&str; 5] = [
     include_str!("../../../www/base.css"),
     include_str!("../../../www/picture.css"),
     include_str!("../../../www/timeline.css"),
     include_str!("../../../www/scene.css"),
+    include_str!("../../../www/sequence.css"),
 ];
 
 /// The CSS properties that a picture uses.

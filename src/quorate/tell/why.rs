@@ -132,7 +132,7 @@ impl Why {
             Topic::Node(asked) => node(asked).is_some_and(|node| {
                 self.reasons.iter().all(|Reason { made, .. }| made.at() <= frame.at && has_role(made, node))
             }),
-            Topic::Message(name) => frame.flights.iter().any(|flight| flight.name() == name),
+            Topic::Message(_) => self.reasons.iter().all(|reason| reason.made.at() <= frame.at),
             Topic::Slot(asked, slot) => node(asked).is_some_and(|node| slot <= node.commit),
         }
     }

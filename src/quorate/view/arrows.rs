@@ -1,5 +1,5 @@
-//! The messages drawn as arrows between lanes. If there is no room for all, heartbeats are left out first; if there is
-//! none for the others either, a skyline below each lane shows how many messages its node sends.
+//! The messages drawn as arrows between lanes. Heartbeats are drawn only where they stand well apart; if there is
+//! no room for the others, a skyline below each lane shows how many messages its node sends.
 
 use super::{Ink, Lanes, ink};
 use crate::model::{NodeId, Span, Spec, Time};
@@ -9,6 +9,8 @@ use crate::sim::{Kind, Record};
 pub const ARROWS_MAX: usize = 2_400;
 /// The most records that are looked at for one picture. A window with more is too long for arrows anyway.
 const LOOKED_AT_MAX: usize = 160_000;
+/// The least width for each heartbeat and each reply to one, in pixels. Denser ones hide the messages that matter.
+const HEARTBEAT_WIDTH: f64 = 12.0;
 /// The longest time by which an arrow may end after the window.
 const BEHIND: Span = Span::ms(400);
 
@@ -83,7 +85,8 @@ pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arro
     // The width limits the number: several arrows per pixel would be a grey blot. With many lanes the limit
     // is lower, as each arrow crosses many of them.
     let room = ARROWS_MAX.min((lanes.span() * 1.6 * (12.0 / lanes.nodes.max(1) as f64).min(1.0)) as usize);
-    if out.len() > room {
+    let heartbeats = out.iter().filter(|arrow| arrow.ink == Ink::Grey).count();
+    if out.len() > room || heartbeats as f64 * HEARTBEAT_WIDTH > lanes.span() {
         out.retain(|arrow| arrow.ink != Ink::Grey);
     }
     if out.len() > room {
@@ -225,5 +228,13 @@ mod tests {
         assert_eq!(few.len(), 600);
         assert!(few.iter().all(|arrow| arrow.ink != Ink::Grey));
         assert!(found(&records, (0.0, 18e6), 360.0).is_empty());
+    }
+
+    #[test]
+    fn heartbeats_appear_when_the_window_is_short_enough() {
+        let records = records(900, 20_000);
+        let has_heartbeats =
+            |until| found(&records, (0.0, until), 1440.0).iter().any(|arrow| arrow.ink == Ink::Grey);
+        assert_eq!([18e6, 3e6].map(has_heartbeats), [false, true]);
     }
 }

@@ -6,6 +6,7 @@
 //! | colour of a term or ballot | [`hue`] |
 //! | progress of a quorum | [`TallyRing`] |
 //! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::Stage`] draws |
+//! | rounds and messages in order | `sequence`, which it also draws |
 //! | role and health of each node over time | [`History`] |
 //! | effect of a change on the run | [`Gist`] |
 //! | leaders over time, on one line | [`reigns`] |
@@ -44,6 +45,8 @@ pub mod names;
 mod operations;
 mod reigns;
 pub(crate) mod scene;
+#[doc(hidden)]
+pub mod sequence;
 mod sought;
 mod tally;
 mod terms;

@@ -45,6 +45,7 @@ pub(super) const SPEC: Spec = Spec {
     settings: &[],
     flaws: &[],
     byzantine: None,
+    rounds: &[],
 };
 
 /// Followers with these weights, in term 3.

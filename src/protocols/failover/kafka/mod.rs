@@ -21,6 +21,7 @@ mod broker;
 mod controller;
 mod entry;
 mod picture;
+mod rounds;
 mod spec;
 
 use super::System;

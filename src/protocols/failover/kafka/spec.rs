@@ -37,6 +37,7 @@ pub(super) const SPEC: Spec = Spec {
     timers: TIMERS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
+    rounds: &[&super::rounds::ROUNDS, &crate::failover::rounds::ROUNDS],
     ..Spec::named("kafka", text!("name", "Kafka"))
 };
 

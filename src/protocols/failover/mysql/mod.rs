@@ -15,6 +15,7 @@ crate::model::translations!(crate::failover::mysql);
 
 mod entry;
 mod picture;
+mod rounds;
 mod spec;
 
 use super::System;

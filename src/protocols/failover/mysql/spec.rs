@@ -26,6 +26,7 @@ pub(super) const SPEC: Spec = Spec {
     rules: RULES,
     timers: TIMERS,
     settings: Set::SETTINGS,
+    rounds: &[&super::rounds::ROUNDS, &crate::failover::rounds::ROUNDS],
     ..Spec::named("mysql-semisync", text!("name", "Semi-synchronous MySQL"))
 };
 

@@ -21,6 +21,7 @@ mod agent;
 mod entry;
 mod picture;
 mod race;
+mod rounds;
 mod spec;
 mod store;
 mod synchronous;

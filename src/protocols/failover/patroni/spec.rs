@@ -28,6 +28,7 @@ pub(super) const SPEC: Spec = Spec {
     rules: RULES,
     timers: TIMERS,
     settings: Set::SETTINGS,
+    rounds: &[&super::rounds::ROUNDS, &crate::failover::rounds::ROUNDS],
     ..Spec::named("postgresql-patroni", text!("name", "PostgreSQL with Patroni"))
 };
 

@@ -16,6 +16,7 @@ crate::model::translations!(crate::failover::redis);
 
 mod entry;
 mod picture;
+mod rounds;
 mod sentinel;
 mod server;
 mod spec;

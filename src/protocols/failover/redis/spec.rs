@@ -24,6 +24,7 @@ pub(super) const SPEC: Spec = Spec {
     rules: RULES,
     timers: TIMERS,
     settings: Set::SETTINGS,
+    rounds: &[&super::rounds::ROUNDS, &crate::failover::rounds::ROUNDS],
     ..Spec::named("redis-sentinel", text!("name", "Redis with Sentinel"))
 };
 

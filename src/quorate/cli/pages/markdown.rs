@@ -123,7 +123,7 @@ fn words(info: &str) -> Vec<&str> {
         if let Some(value) = rest[end..].strip_prefix('=') {
             let quote = value.chars().next().filter(|first| QUOTES.contains(first));
             let quoted = quote.and_then(|quote| value[1..].find(quote)).map(|length| length + 2);
-            let is_list = ["vary", "edits"].contains(&rest[..end].trim_start_matches("data-"));
+            let is_list = ["vary", "edits", "hide"].contains(&rest[..end].trim_start_matches("data-"));
             let bare = value.split(is_gap).next().unwrap_or_default();
             // mdBook separates attributes with commas, so a list ends before the next name.
             let items = bare.split(',').enumerate();

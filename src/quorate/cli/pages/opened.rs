@@ -6,6 +6,7 @@ use crate::figure::Figure;
 use crate::model::{Lang, said};
 use crate::scenario::{DOCUMENT_MAX, EDITABLE, Found, Refusal, Scenario, View, Words, slip};
 use crate::survive::{from_address, from_json, from_link};
+use crate::view::sequence::unknown_kind;
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::Value;
 use serde_json::value::RawValue;
@@ -152,10 +153,12 @@ pub(crate) fn refused<'a>(attributes: &'a [Attribute], scenario: &Scenario) -> V
         }
         let end = scenario.duration.as_ms();
         match name.as_str() {
-            "at" if value.is_empty() => None,
-            "at" if !value.parse().is_ok_and(|at: f64| (0.0..=end).contains(&at)) => {
+            "at" | "since" if value.is_empty() => None,
+            "at" | "since" if !value.parse().is_ok_and(|at: f64| (0.0..=end).contains(&at)) => {
                 Some(Words::each(|lang| said!(lang, "a time from 0 to {end} ms (the end of the run)", end)))
             }
+            "hide" => unknown_kind(scenario.spec(), value, Lang::En)
+                .map(|_| one_of(&scenario.spec().message_kinds().map(|(_, name)| name).collect::<Vec<_>>())),
             "edits" if !["all", "none"].contains(&value.as_str()) => {
                 let is_known = value.split(',').all(|field| EDITABLE.contains(&field));
                 (!is_known).then(|| one_of(&[&["all", "none"][..], EDITABLE].concat()))

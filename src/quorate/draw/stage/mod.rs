@@ -16,6 +16,7 @@ mod ties;
 mod versions;
 
 pub(super) use arrows::Arrow;
+pub use sequence::{CrashPosition, Sequence};
 pub use ties::{Tie, tied};
 
 use super::{Pen, Shape, round};
@@ -127,6 +128,24 @@ pub struct Sight<'a> {
     pub clocks: Clocks,
     /// The step of that view whose past is pointed out.
     pub step: Option<Moment>,
+    /// The round or answer of that view that is selected.
+    #[doc(hidden)]
+    pub chosen: Option<Target>,
+    /// The part of the run that this view shows.
+    #[doc(hidden)]
+    pub excerpt: Excerpt<'a>,
+    /// Whether this view takes the height that it needs, as in a file of its own.
+    pub(super) grows: bool,
+}
+
+/// The part of a run that a sequence diagram shows.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Excerpt<'a> {
+    /// The time at which it begins; `None`: where the exchange begins that leads to its moment.
+    pub since: Option<Time>,
+    /// The names of the messages that it leaves out, separated by commas.
+    pub hide: &'a str,
 }
 
 /// A step in a sequence diagram: its lane and its time.
@@ -179,6 +198,9 @@ impl<'a> Sight<'a> {
             shows_voters: layout.narrates_votes,
             clocks,
             step,
+            chosen: None,
+            excerpt: Excerpt::default(),
+            grows: false,
         }
     }
 }
@@ -205,6 +227,12 @@ pub enum Target {
     Site(usize),
     /// The link between two sites.
     Trunk(usize, usize),
+    /// A node's answer in the sequence diagram, by the event in which the node decided on it.
+    #[doc(hidden)]
+    Answer(u32),
+    /// A round in the sequence diagram, by the record with which it begins.
+    #[doc(hidden)]
+    Round(usize),
 }
 
 /// A target as it is drawn.
@@ -233,6 +261,8 @@ pub struct Drawing {
     pub over: Vec<Shape>,
     /// What the layers show, in sentences for screen readers.
     pub spoken: Vec<String>,
+    /// The height that it takes in pixels, if it was allowed to grow.
+    pub(super) height: Option<f64>,
 }
 
 /// The picture of a run. It is kept from frame to frame, so that nothing jumps.
@@ -425,7 +455,7 @@ impl Stage {
             }
             Target::Wall => spot(places.wall.first()?.0),
             Target::Message(name) => self.arrows.area(sight, places, name)?,
-            Target::Step(_) => return None,
+            Target::Step(_) | Target::Answer(_) | Target::Round(_) => return None,
             Target::Site(site) => self.site(site)?,
             Target::Trunk(one, other) => {
                 spot(along(self.site(one)?.centre(), self.site(other)?.centre(), 0.5))
@@ -476,8 +506,7 @@ impl Stage {
 impl Drawing {
     /// The shapes of the things that can be seen.
     pub(super) fn bodies(&self) -> Vec<Shape> {
-        let is_seen =
-            |thing: &&Thing| matches!(thing.target, Target::Node(_) | Target::Client(_) | Target::Step(_));
+        let is_seen = |thing: &&Thing| matches!(thing.target, Target::Node(_) | Target::Client(_));
         self.things.iter().filter(is_seen).map(|thing| thing.shape.clone()).collect()
     }
 

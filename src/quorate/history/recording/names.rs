@@ -85,6 +85,7 @@ impl Names {
             settings: &[],
             flaws: &[],
             byzantine: None,
+            rounds: &[],
         }))
     }
 }

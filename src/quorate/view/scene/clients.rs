@@ -135,7 +135,7 @@ fn state(words: &Wording, op: Op, outcome: Option<Outcome>) -> String {
 }
 
 /// The client whose message a record is about.
-pub(super) fn client_of(record: &Record) -> Option<ClientId> {
+pub(crate) fn client_of(record: &Record) -> Option<ClientId> {
     let detail = record.detail();
     if let Detail::Call { command, .. } | Detail::LostRequest { command, .. } = detail {
         Some(command.request.client)
@@ -147,7 +147,7 @@ pub(super) fn client_of(record: &Record) -> Option<ClientId> {
 }
 
 /// The message of a client in a record.
-pub(super) fn errand(words: &Wording, record: &Record, id: ClientId) -> Option<Errand> {
+fn errand(words: &Wording, record: &Record, id: ClientId) -> Option<Errand> {
     client_of(record).filter(|client| *client == id)?;
     let (at, node, detail) = (record.at(), record.node, record.detail());
     if let Detail::Call { command, .. } | Detail::LostRequest { command, .. } = detail {

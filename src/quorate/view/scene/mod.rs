@@ -16,7 +16,6 @@
 //! | sites and the links between them | `sites` |
 //! | what a small figure leaves out and adds | `figure` |
 //! | positions | `places`, `pattern`, `plots`, `walls` |
-//! | the sequence diagram | `sequence` |
 
 pub(crate) mod actors;
 pub(crate) mod aside;
@@ -30,7 +29,6 @@ mod pattern;
 pub(crate) mod places;
 pub(crate) mod plots;
 pub(crate) mod quorums;
-pub(crate) mod sequence;
 pub(crate) mod sites;
 mod snapshots;
 pub(crate) mod stakes;

@@ -172,14 +172,17 @@ impl<'a> Wording<'a> {
         })
     }
 
+    /// The entry that a node had at an index in an epoch, if its log still tells that.
+    pub(crate) fn held(&self, node: NodeId, epoch: u32, index: u32) -> Option<String> {
+        let seen = self.run.inspect(node);
+        let entry =
+            seen.held(Index(index)).filter(|entry| seen.epoch == epoch || entry.term == Term(epoch))?;
+        Some(self.entry(node, Index(index), entry.command))
+    }
+
     /// Entries that a node sent in an epoch: by their values if its log still tells them, and else by their indices.
     fn entries(&self, from: NodeId, epoch: u32, first: u32, count: u32) -> String {
-        let seen = self.run.inspect(from);
-        let entry = |index: u32| {
-            let entry =
-                seen.held(Index(index)).filter(|entry| seen.epoch == epoch || entry.term == Term(epoch));
-            entry.map_or_else(|| format!("#{index}"), |entry| self.entry(from, Index(index), entry.command))
-        };
+        let entry = |index: u32| self.held(from, epoch, index).unwrap_or_else(|| format!("#{index}"));
         match count {
             0 | 1 => entry(first),
             2 => format!("{}, {}", entry(first), entry(first + 1)),

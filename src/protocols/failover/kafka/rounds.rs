@@ -1,0 +1,14 @@
+//! The rounds of Kafka, and the words for them in a sequence diagram.
+
+use crate::model::rounds::RoundTable;
+
+pub(super) const ROUNDS: RoundTable = RoundTable {
+    kinds: &[],
+    notes: &[
+        (&["Fence"], text!("fences {broker}")),
+        (&["Elect", "ElectUnclean"], text!("elects {leader}")),
+        (&["Shrink"], text!("{follower} lags")),
+        (&["RecordIsr"], text!("ISR of {size}")),
+        (&["NotEnoughReplicas"], text!("ISR of {size}, needs {needed}")),
+    ],
+};

@@ -1,0 +1,13 @@
+//! The rounds of Patroni, and the words for them in a sequence diagram.
+
+use crate::model::rounds::RoundTable;
+
+pub(super) const ROUNDS: RoundTable = RoundTable {
+    kinds: &[],
+    notes: &[
+        (&["EndLease"], text!("the lease of {leader} ends")),
+        (&["GiveUpLease"], text!("cannot renew its lease")),
+        (&["Yield"], text!("yields to {to}")),
+        (&["NotInKey", "TooFarBehind", "TooFewCompared"], text!("cannot be promoted")),
+    ],
+};

@@ -1,0 +1,15 @@
+//! The rounds of the clients of a lock, and the words for them in a sequence diagram.
+
+use crate::model::rounds::RoundTable;
+
+pub(crate) const ROUNDS: RoundTable = RoundTable {
+    kinds: &[],
+    notes: &[
+        (&["Hold"], text!("holds the lock for {left} ms")),
+        (&["TooLate", "LoseLease", "LeaseOver"], text!("sees its lease expire")),
+        (&["WriteLate"], text!("unaware that its lease has expired")),
+        (&["RefuseToken"], text!("has seen token {highest}")),
+        (&["LetOld"], text!("accepts stale token {token}")),
+        (&["Fenced"], text!("fenced off")),
+    ],
+};

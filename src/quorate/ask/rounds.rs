@@ -1,0 +1,85 @@
+//! The rounds of a run as JSON objects.
+
+use crate::model::rounds::Needs;
+use crate::rounds::{Round, Rounds};
+use crate::sim::Cluster;
+use serde::ser::{Serialize, SerializeMap, Serializer};
+use serde_json::{Value, json};
+
+/// A JSON object that keeps its fields in order.
+struct Ordered<T>(Vec<(String, T)>);
+
+impl<T: Serialize> Serialize for Ordered<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut map = serializer.serialize_map(Some(self.0.len()))?;
+        self.0.iter().try_for_each(|(name, value)| map.serialize_entry(name, value))?;
+        map.end()
+    }
+}
+
+/// A round as it is printed. `docs/book/en/reference/rounds.md` describes the fields.
+#[derive(serde::Serialize)]
+struct Line {
+    at: f64,
+    until: f64,
+    node: Option<String>,
+    message: Option<&'static str>,
+    result: Option<&'static str>,
+    votes: Option<u32>,
+    needed: Option<u32>,
+    answers: Ordered<&'static str>,
+    total: Option<u32>,
+    phase: Option<&'static str>,
+    args: Value,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    index: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    receiver: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lost_replies: Vec<String>,
+}
+
+/// One line of JSON for each round of a finished run, in the order of their start.
+pub(crate) fn lines(run: &dyn Cluster) -> impl Iterator<Item = String> {
+    let rounds = Rounds::of(run, 0..usize::MAX);
+    let mut order: Vec<usize> = (0..rounds.rounds.len()).collect();
+    order.sort_by_key(|place| rounds.rounds[*place].start);
+    order.into_iter().map(move |place| {
+        // A line holds only numbers, texts and lists of them.
+        serde_json::to_string(&line(&rounds, &rounds.rounds[place], run)).unwrap_or_default()
+    })
+}
+
+fn line(rounds: &Rounds, round: &Round, run: &dyn Cluster) -> Line {
+    let (spec, tally, answers) = (run.spec(), round.tally(), rounds.answers(round, run));
+    let time = |record: usize| run.trace().records()[record].at().as_ms();
+    let word = round.request.and_then(|request| spec.messages.get(usize::from(request.code)));
+    let phase = round.kind.and_then(|kind| match kind.needs {
+        Needs::Quorum(phase) | Needs::Owners(phase) => spec.phases.get(phase),
+        Needs::Nothing | Needs::Everyone | Needs::Component | Needs::WritePath => None,
+    });
+    let is_open = tally.is_some_and(|tally| tally.end.is_none());
+    let is_shared = round.is_all_to_all() && round.kind.is_some_and(|kind| kind.grants.is_empty());
+    Line {
+        at: time(round.start),
+        until: if is_open { run.computed().as_ms() } else { time(rounds.last_record(round)) },
+        node: round.asker().filter(|_| !is_shared).map(|node| node.to_string()),
+        message: round.kind.and_then(|kind| kind.requests.first().copied()).or(word.map(|word| word.name)),
+        result: tally.map(|tally| tally.result.name()),
+        votes: tally.map(|tally| tally.count.votes),
+        needed: tally.map(|tally| tally.count.needed),
+        answers: Ordered(answers.iter().map(|(node, answer, _)| (node.to_string(), answer.name())).collect()),
+        total: tally.map(|tally| tally.count.total),
+        phase: phase.map(|phase| phase.id),
+        args: word
+            .zip(round.request)
+            .map_or(json!({}), |(word, fact)| super::event::args(word.args, &fact, Default::default())),
+        index: round.index,
+        receiver: tally.filter(|_| round.is_all_to_all()).map(|tally| tally.node.to_string()),
+        lost_replies: answers
+            .iter()
+            .filter(|(.., is_reply)| *is_reply)
+            .map(|(node, ..)| node.to_string())
+            .collect(),
+    }
+}

@@ -1,0 +1,322 @@
+//! Draws a [sequence diagram](crate::view::sequence). Time runs to the right, or downwards in a narrow picture.
+//!
+//! The diagram is laid out as one strip. The page scrolls along it, and a file or a figure wraps it onto rows.
+//!
+//! | what | file |
+//! |---|---|
+//! | the positions of lanes, and the room that each step takes | `frame` |
+//! | the positions of steps | `layout` |
+//! | shapes | `paint`, `marks` |
+//! | the key below the diagram | `key` |
+//! | what can be tapped or dragged | `controls` |
+
+mod controls;
+mod frame;
+mod key;
+mod layout;
+mod marks;
+mod paint;
+
+pub use controls::CrashPosition;
+
+use super::{Clocks, Drawing, Sight};
+use crate::draw::Shape;
+use crate::model::Time;
+use crate::rounds::Rounds;
+use crate::view::scene::wording::Wording;
+use crate::view::sequence::{Diagram, Scope, window};
+use frame::Frame;
+use key::Key;
+use layout::Layout;
+use std::ops::Range;
+
+/// The width below which time runs downwards, if the picture is high enough for that.
+const NARROW: f64 = 560.0;
+/// The most rows of a file that chooses its own beginning, and of one that was given it.
+const ROWS_MAX: (usize, usize) = (4, 40);
+/// The height that counts as a row if time runs downwards.
+const UPRIGHT_ROW: f64 = 420.0;
+/// The width beside the key that the page takes for its buttons.
+const BUTTONS: f64 = 70.0;
+/// The most pages of requests that a file reads if it was given its beginning.
+const PAGES_MAX: f64 = 4.0;
+
+/// How a diagram deals with an exchange that is longer than its picture.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Overflow {
+    Scrolls,
+    /// It wraps onto as many rows as it needs.
+    Grows,
+    /// It wraps as far as there is room, and says what it leaves out.
+    Fits,
+}
+
+/// A sequence diagram that is laid out.
+pub struct Sequence {
+    diagram: Diagram,
+    frame: Frame,
+    layout: Layout,
+    key: Key,
+    zoom: f64,
+    /// The records that are drawn.
+    records: Range<usize>,
+    /// The first record that may be drawn, and the end of the records up to the moment on show.
+    limits: Range<usize>,
+}
+
+/// Draws the exchange that leads to a moment, for a file or a figure.
+pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
+    let sequence = Sequence::wrapped(words, sight);
+    let mut drawing = sequence.draw(sight, f64::MIN..f64::MAX);
+    drawing.over.extend((!sequence.wraps()).then(|| sequence.names()));
+    drawing.over.push(super::moved(sequence.key(), (0.0, sequence.key_top())));
+    drawing.height =
+        sight.grows.then(|| ((sequence.key_top() + sequence.key.height() + 4.0) * sequence.zoom).ceil());
+    drawing
+}
+
+/// The first record that a sight allows, and the end of the records up to its moment.
+fn limits(sight: &Sight) -> Range<usize> {
+    let trace = sight.run.trace();
+    let now = trace.records_until(sight.frame.event);
+    let before = sight.excerpt.since.and_then(|since| since.0.checked_sub(1));
+    before.map_or(0, |before| trace.after(Time(before))).min(now)..now
+}
+
+/// The number of pages of requests by which a strip moves on. Logical clocks are counted from the start of the run.
+fn pages(sight: &Sight) -> f64 {
+    if sight.clocks == Clocks::None { 1.0 } else { PAGES_MAX }
+}
+
+impl Sequence {
+    /// The diagram for a page that scrolls. It begins with a record, or else shows the last ones up to the moment.
+    #[must_use]
+    pub fn scrolling(sight: &Sight, start: Option<usize>) -> Self {
+        let (words, limits, run) =
+            (Wording::new(sight.run, sight.layout, sight.lang), limits(sight), sight.run);
+        let start = start.filter(|start| *start < limits.end).map(|start| window::event_start(run, start));
+        let start = start.unwrap_or_else(|| window::back(run, limits.end, pages(sight))).max(limits.start);
+        let records =
+            start..window::forward(run, start, 2.0 * pages(sight), limits.end).unwrap_or(limits.end);
+        Self::new(&words, sight, &window::rounds(run, &records), records, Overflow::Scrolls)
+    }
+
+    /// The diagram that a file shows, for an embed.
+    #[must_use]
+    pub fn growing(sight: &Sight) -> Self {
+        Self::wrapped(&Wording::new(sight.run, sight.layout, sight.lang), &Sight { grows: true, ..*sight })
+    }
+
+    /// The diagram of the exchange that leads to the moment, after as much of what came before as fits into a row.
+    fn wrapped(words: &Wording, sight: &Sight) -> Self {
+        let (limits, is_given) =
+            (limits(sight), sight.excerpt.since.is_some() || sight.clocks != Clocks::None);
+        let start =
+            window::back(sight.run, limits.end, if is_given { PAGES_MAX } else { 1.0 }).max(limits.start);
+        let rounds = window::rounds(sight.run, &(start..limits.end));
+        let overflow = if sight.grows { Overflow::Grows } else { Overflow::Fits };
+        let mut own = Self::new(words, sight, &rounds, start..limits.end, overflow);
+        if !is_given {
+            let exchange = own.diagram.exchange();
+            let fits = |step: &usize| {
+                own.diagram.steps[*step].is_quiet && own.length_from(*step) <= own.row_length()
+            };
+            let first = (0..exchange).find(fits).unwrap_or(exchange);
+            if own.diagram.steps[..first].iter().any(|step| step.is_event()) {
+                own = own.shortened(words, sight, &rounds, first, overflow);
+            }
+        }
+        loop {
+            let rows = match overflow {
+                Overflow::Grows if is_given => ROWS_MAX.1,
+                Overflow::Grows => ROWS_MAX.0,
+                Overflow::Fits | Overflow::Scrolls => own.frame.rows_max,
+            };
+            let room = rows as f64 * own.row_length();
+            let steps = &own.diagram.steps;
+            let is_later =
+                |step: &usize| steps[*step].event > steps[0].event && own.length_from(*step) <= room - 30.0;
+            let is_start = |step: &usize| steps[*step].begins_something();
+            let first =
+                (0..steps.len()).filter(is_later).find(is_start).or_else(|| (0..steps.len()).find(is_later));
+            match first.filter(|_| own.layout.end - own.frame.start > room) {
+                Some(first) => own = own.shortened(words, sight, &rounds, first, overflow),
+                None => return own,
+            }
+        }
+    }
+
+    /// The same diagram from a later step on.
+    fn shortened(
+        &self,
+        words: &Wording,
+        sight: &Sight,
+        rounds: &Rounds,
+        first: usize,
+        overflow: Overflow,
+    ) -> Self {
+        let start =
+            window::event_start(sight.run, self.diagram.steps[first].record).max(self.records.start + 1);
+        Self::new(words, sight, rounds, start..self.records.end, overflow)
+    }
+
+    /// The length of the strip from a step on.
+    fn length_from(&self, step: usize) -> f64 {
+        self.layout.end - self.layout.places[step].start
+    }
+
+    /// The length of time's axis in a row.
+    fn row_length(&self) -> f64 {
+        if self.frame.is_upright && self.frame.row.is_infinite() { UPRIGHT_ROW } else { self.frame.row }
+    }
+
+    fn new(
+        words: &Wording,
+        sight: &Sight,
+        rounds: &Rounds,
+        records: Range<usize>,
+        overflow: Overflow,
+    ) -> Self {
+        let (width, height) = sight.size;
+        let is_upright = width < NARROW && (overflow != Overflow::Fits || height > width);
+        let has_earlier = window::has_earlier(sight.run, records.start);
+        let wants_clocks = sight.clocks != Clocks::None && !has_earlier;
+        let scope = Scope {
+            records: records.clone(),
+            hide: sight.excerpt.hide,
+            lanes_max: Frame::lanes_max(
+                is_upright,
+                width,
+                if overflow == Overflow::Grows { f64::MAX } else { height },
+            ),
+            omits_idle: overflow != Overflow::Scrolls && sight.clocks == Clocks::None,
+            shown: sight.shown,
+            is_exact: wants_clocks,
+        };
+        let mut diagram = Diagram::of(words, rounds, &scope);
+        let has_clocks = wants_clocks && diagram.lanes.iter().all(|lane| lane.nodes.len() <= 1);
+        if has_clocks {
+            diagram.add_clocks(sight.clocks == Clocks::Vector);
+        }
+        let limits = limits(sight);
+        // The page loads earlier messages as the reader scrolls back to them.
+        let is_cut = has_earlier && (overflow != Overflow::Scrolls || records.start <= limits.start);
+        let omitted = diagram.steps.first().filter(|_| is_cut).map(|first| first.at);
+        let buttons = if overflow == Overflow::Scrolls { BUTTONS } else { 0.0 };
+        let key = |width: f64| Key::new(&diagram, sight, omitted, has_clocks, width - buttons);
+        let zoom = match overflow {
+            Overflow::Grows => sight.zoom,
+            Overflow::Fits | Overflow::Scrolls => {
+                Frame::zoom(&diagram, is_upright, sight, key(width).height())
+            }
+        };
+        let key = key(width / zoom);
+        let size = (width / zoom, height / zoom - key.height());
+        let mut frame = Frame::new(&diagram, is_upright, size, overflow, 1);
+        let mut layout = Layout::of(&diagram, &frame);
+        if overflow == Overflow::Fits && layout.rows > 1 {
+            let rows = layout.rows.min(Frame::rows_max(&diagram, size.1));
+            frame = Frame::new(&diagram, is_upright, size, overflow, rows);
+            layout = Layout::of(&diagram, &frame);
+        }
+        Self { diagram, frame, layout, key, zoom, records, limits }
+    }
+
+    /// Whether time runs downwards.
+    #[must_use]
+    pub const fn is_upright(&self) -> bool {
+        self.frame.is_upright
+    }
+
+    /// Whether it is cut into rows, each of which has the names of the lanes.
+    #[must_use]
+    pub const fn wraps(&self) -> bool {
+        self.frame.wraps
+    }
+
+    /// The pixels per unit of its shapes.
+    #[must_use]
+    pub const fn zoom(&self) -> f64 {
+        self.zoom
+    }
+
+    /// The width and height of the strip, in pixels.
+    #[must_use]
+    pub fn size(&self) -> (f64, f64) {
+        let (width, height) = match self.frame.wraps {
+            true => (self.frame.view, self.key_top()),
+            false => self.frame.oriented(self.layout.end.max(self.frame.view), self.frame.across),
+        };
+        (width * self.zoom, height * self.zoom)
+    }
+
+    /// The length along time that the names of the lanes take, in pixels.
+    #[must_use]
+    pub fn margin(&self) -> f64 {
+        self.frame.start * self.zoom
+    }
+
+    /// The key, as wide as the picture.
+    #[must_use]
+    pub fn key(&self) -> Shape {
+        self.key.shape()
+    }
+
+    /// The height of the key, in pixels.
+    #[must_use]
+    pub fn key_height(&self) -> f64 {
+        self.key.height() * self.zoom
+    }
+
+    fn key_top(&self) -> f64 {
+        match self.frame.is_upright {
+            true if self.frame.row.is_finite() => self.frame.view,
+            true => self.layout.end,
+            false => self.frame.across * self.layout.rows.max(self.frame.rows_max) as f64,
+        }
+    }
+
+    /// The record with which the strip begins.
+    #[must_use]
+    pub const fn first_record(&self) -> usize {
+        self.records.start
+    }
+
+    /// Whether the strip ends before the moment on show.
+    #[must_use]
+    pub const fn has_later(&self) -> bool {
+        self.records.end < self.limits.end
+    }
+
+    /// The record with which the strip before this one begins, if there is one. The two overlap.
+    #[must_use]
+    pub fn earlier(&self, sight: &Sight) -> Option<usize> {
+        let start = self.records.start;
+        let exists = !self.wraps() && start > self.limits.start && window::has_earlier(sight.run, start);
+        exists.then(|| window::back(sight.run, start, pages(sight)))
+    }
+
+    /// The same for the strip after this one.
+    #[must_use]
+    pub fn later(&self, sight: &Sight) -> Option<usize> {
+        window::forward(sight.run, self.records.start, pages(sight), self.limits.end)
+            .filter(|_| self.has_later())
+    }
+
+    /// The record of the first step at or after a position on the strip, and that step's own position, in pixels.
+    #[must_use]
+    pub fn record_at(&self, position: f64) -> Option<(usize, f64)> {
+        let mut steps = self.diagram.steps.iter().zip(&self.layout.places);
+        let (step, place) =
+            steps.find(|(step, place)| step.divider.is_none() && place.arrive * self.zoom >= position)?;
+        Some((step.record, place.arrive * self.zoom))
+    }
+
+    /// The position of the first step at or after a record, in pixels.
+    #[must_use]
+    pub fn position_of(&self, record: usize) -> Option<f64> {
+        let step =
+            self.diagram.steps.iter().position(|step| step.divider.is_none() && step.record >= record)?;
+        Some(self.layout.places[step].arrive * self.zoom)
+    }
+}

@@ -1,0 +1,57 @@
+//! Logical clocks, and the events that happened before another. Both see only the messages that are drawn.
+
+use super::{Diagram, MarkKind, Order, Step};
+
+impl Step {
+    /// Whether a message was lost here, so that nothing was received.
+    pub(crate) fn is_loss(&self) -> bool {
+        self.mark.as_ref().is_some_and(|mark| matches!(mark.kind, MarkKind::Down | MarkKind::Stopped(_)))
+    }
+
+    /// Whether a node or client sends or receives here.
+    pub(crate) fn is_event(&self) -> bool {
+        !self.is_loss() && self.order != Order::Free && (self.sends || !self.inbound.is_empty())
+    }
+}
+
+impl Diagram {
+    /// For each step, the events directly before it: the last one on its lane, and the senders of its messages.
+    fn causes(&self) -> Vec<Vec<usize>> {
+        let mut last = vec![None; self.lanes.len()];
+        let causes = |(place, step): (usize, &Step)| {
+            let senders = step.inbound.iter().map(|arrow| self.arrows[*arrow].from);
+            let before = if step.is_event() { last[step.lane].replace(place) } else { None };
+            senders.chain(before).collect()
+        };
+        self.steps.iter().enumerate().map(causes).collect()
+    }
+
+    /// Gives each event its Lamport clock, or its vector clock in the order of the lanes.
+    pub(crate) fn add_clocks(&mut self, is_vector: bool) {
+        let (causes, width) = (self.causes(), if is_vector { self.lanes.len() } else { 1 });
+        let mut clocks: Vec<Vec<u32>> = Vec::with_capacity(self.steps.len());
+        for (step, causes) in self.steps.iter_mut().zip(causes) {
+            let own = if is_vector { step.lane } else { 0 };
+            let count = |place: usize| {
+                causes.iter().map(|cause| clocks[*cause][place]).max().unwrap_or(0) + u32::from(place == own)
+            };
+            let clock: Vec<u32> = (0..width).map(count).collect();
+            if step.is_event() {
+                let counts = clock.iter().map(u32::to_string).collect::<Vec<_>>().join(",");
+                step.clock = if is_vector { format!("[{counts}]") } else { counts };
+            }
+            clocks.push(clock);
+        }
+    }
+
+    /// For each step, whether it is the chosen one or happened before it.
+    pub(crate) fn past(&self, chosen: usize) -> Vec<bool> {
+        let mut past: Vec<bool> = (0..self.steps.len()).map(|step| step == chosen).collect();
+        for (place, causes) in self.causes().into_iter().enumerate().rev() {
+            if past[place] {
+                causes.into_iter().for_each(|cause| past[cause] = true);
+            }
+        }
+        past
+    }
+}

@@ -1,0 +1,522 @@
+//! Builds the steps of a diagram, in the order of the trace.
+
+use super::fold::{Fold, folds};
+use super::headings::Hues;
+use super::lanes::Lanes;
+use super::selection::Selection;
+use super::words::Texts;
+use super::{Band, Colour, Diagram, Divider, Mark, MarkKind, Note, Order, Scope, Step};
+use crate::model::{Fact, Manner, NodeId, NodeSet, RequestId, Span, Time, said};
+use crate::rounds::{Part, RoundResult, Rounds};
+use crate::sim::{Detail, Fault, FaultKind, Kind, Loss, Record, Sieve, Trace};
+use crate::view::names;
+use crate::view::scene::wording::Wording;
+use std::collections::BTreeMap;
+
+/// The shortest idle time that is cut out, and the same as a multiple of the usual message delay.
+const IDLE_MIN: (Span, u64) = (Span::ms(25), 4);
+
+/// Something that the diagram shows. Those of one record are drawn in this order.
+#[derive(Clone, Copy)]
+pub(super) enum Happening {
+    /// The end of a fold, by its index.
+    Fold(usize),
+    /// A client's request arrives; it was sent in this record.
+    Asked(usize),
+    /// A message arrives or is lost.
+    Ends(usize),
+    /// The tally of a node in a round ends.
+    Closes(usize, NodeId),
+    /// Any other record.
+    Record,
+    Opens(usize),
+    Sent(usize),
+    /// A violation, by its index.
+    Violation(usize),
+}
+
+pub(super) struct Builder<'a> {
+    pub words: &'a Wording<'a>,
+    pub trace: &'a Trace,
+    pub all: &'a Rounds,
+    pub scope: &'a Scope<'a>,
+    pub texts: Texts<'a>,
+    pub selection: Selection,
+    pub lanes: Lanes,
+    pub hues: Hues,
+    pub out: Diagram,
+    folds: Vec<Fold>,
+    /// The last step on each lane.
+    pub last: Vec<Option<usize>>,
+    /// The time of the last step, and the shortest idle time that is cut.
+    now: Time,
+    idle: Span,
+    /// For each message, its arrow, the step at which it ends, and the voters that it stands for on a merged lane.
+    pub arrows: Vec<Option<usize>>,
+    pub arrivals: Vec<Option<usize>>,
+    pub alike: Vec<NodeSet>,
+    /// For each round, its heading.
+    pub headings: Vec<Option<usize>>,
+    /// The arrows that end at a later record: votes that are counted there, and the replies of all nodes to a client.
+    pub waiting: BTreeMap<usize, Vec<usize>>,
+    /// The step that several messages of a round share, by round, lane and kind of mark.
+    pub shared: BTreeMap<u64, usize>,
+    /// The arrows of the clients' requests, by their records.
+    pub calls: BTreeMap<usize, usize>,
+    /// The requests that have no reply yet, each with the steps of the nodes that have executed it.
+    pub pending: Vec<(RequestId, Vec<usize>)>,
+    /// The number of open rounds, and whether the last one to end was not won.
+    open: usize,
+    has_failed: bool,
+    /// The nodes that are down or paused, and each node's role.
+    stopped: NodeSet,
+    roles: Vec<Option<(u8, bool)>>,
+    /// The event in which a node handles its own request, and the step with the mark of its vote.
+    pub own_event: Option<(u32, usize)>,
+}
+
+impl<'a> Builder<'a> {
+    pub(super) fn new(words: &'a Wording<'a>, all: &'a Rounds, scope: &'a Scope<'a>) -> Self {
+        let (run, trace) = (words.run, words.run.trace());
+        let mut selection = Selection::of(run, all, scope);
+        let folds = match scope.is_exact {
+            true => Vec::new(),
+            false => folds(run, all, &scope.records, &mut selection, words.lang),
+        };
+        let lanes = Lanes::of(words, all, &selection, scope);
+        let delays = all.messages.iter().filter(|message| message.from != message.to).take(99);
+        let mut delays: Vec<u64> = delays
+            .filter_map(|message| {
+                Some((trace.records()[message.end?].at() - trace.records()[message.sent].at()).0)
+            })
+            .collect();
+        delays.sort_by_cached_key(|delay| *delay);
+        let idle = IDLE_MIN.0.max(Span(IDLE_MIN.1 * delays.get(delays.len() / 2).copied().unwrap_or(0)));
+        let (out, now, waiting, shared, calls, pending, open, has_failed, stopped, own_event) =
+            Default::default();
+        Self {
+            words,
+            trace,
+            all,
+            scope,
+            texts: Texts::new(words, all),
+            hues: Hues::new(words, all, lanes.askers),
+            last: vec![None; lanes.all.len()],
+            arrows: vec![None; all.messages.len()],
+            arrivals: vec![None; all.messages.len()],
+            alike: vec![NodeSet::EMPTY; all.messages.len()],
+            headings: vec![None; all.rounds.len()],
+            roles: vec![None; run.rule().nodes()],
+            selection,
+            lanes,
+            folds,
+            idle,
+            out,
+            now,
+            waiting,
+            shared,
+            calls,
+            pending,
+            open,
+            has_failed,
+            stopped,
+            own_event,
+        }
+    }
+
+    pub(super) fn build(mut self) -> Diagram {
+        self.merge_alike();
+        self.begin_bands();
+        for (place, happening) in self.happenings() {
+            let record = &self.trace.records()[place];
+            match happening {
+                Happening::Fold(fold) => self.divide(place, Divider::Cut, self.folds[fold].text.clone()),
+                Happening::Asked(call) => self.on_asked(place, call),
+                Happening::Ends(message) => self.on_end(place, message),
+                Happening::Closes(round, node) => self.on_close(place, round, node),
+                Happening::Record => self.on_record(place, record),
+                Happening::Opens(round) => {
+                    self.on_open(place, round);
+                    self.open += usize::from(self.all.rounds[round].tally().is_some());
+                }
+                Happening::Sent(message) => self.on_sent(place, message),
+                Happening::Violation(violation) => {
+                    let property = self.words.run.violations()[violation].property.name.get(self.words.lang);
+                    self.divide(
+                        place,
+                        Divider::Violation,
+                        said!(self.words.lang, "violated: {property}", property),
+                    );
+                }
+            }
+        }
+        self.out.lanes = std::mem::take(&mut self.lanes.all);
+        self.out.omit_repeated_reasons();
+        self.out.choose_sides();
+        self.out.name_rivals(self.words.lang.marks().colon);
+        self.out
+    }
+
+    fn happenings(&mut self) -> Vec<(usize, Happening)> {
+        let (records, spec) = (&self.scope.records, self.words.spec);
+        let mut all: Vec<(usize, u64, Happening)> = Vec::new();
+        all.extend(
+            self.folds.iter().enumerate().map(|(fold, own)| (own.records.end, 0, Happening::Fold(fold))),
+        );
+        for (place, message) in
+            self.all.messages.iter().enumerate().filter(|(place, _)| self.selection.messages[*place])
+        {
+            all.push((message.sent, 6, Happening::Sent(place)));
+            all.extend(message.end.map(|end| (end, 2, Happening::Ends(place))));
+        }
+        for (place, round) in
+            self.all.rounds.iter().enumerate().filter(|(place, _)| self.selection.rounds[*place])
+        {
+            // A heading stands where the first request is sent, which may be long after the rule that opens its round.
+            let requests = round.messages.iter().filter(|message| self.selection.messages[**message]);
+            let requests = requests
+                .map(|message| &self.all.messages[*message])
+                .filter(|message| message.part == Part::Request);
+            let first = requests.map(|message| message.sent).min();
+            let start = match first {
+                Some(first) if round.start < records.start || round.is_all_to_all() => first,
+                Some(_) | None => round.start.max(records.start),
+            };
+            all.push((start, 5, Happening::Opens(place)));
+            let ends = round.tallies.iter().filter_map(|tally| Some((tally.end?, tally.node)));
+            all.extend(
+                ends.filter(|(end, _)| *end >= start)
+                    .map(|(end, node)| (end, 3, Happening::Closes(place, node))),
+            );
+        }
+        use Kind::{Boot, Call, Change, Crash, Decide, Pause, Resume, Return, Role, Unheard};
+        let mut sieve =
+            Sieve::of(&[Call, Return, Unheard, Boot, Crash, Pause, Resume, Role, Kind::Fault, Change]);
+        for (_, code) in spec.rules.iter().zip(0..=u8::MAX).filter(|(rule, _)| spec.note(rule.name).is_some())
+        {
+            sieve = sieve.and(Kind::Because, code);
+        }
+        if spec.byzantine.is_some() {
+            sieve = sieve.and(Decide, 0);
+        }
+        let (mut last_asked, mut omitted) = (vec![0; self.roles.len()], Vec::new());
+        self.trace.first(records.clone(), &sieve, &mut |place, record| {
+            let is_of_client = matches!(record.kind, Call | Return | Unheard);
+            if !is_of_client || !self.is_folded(place) {
+                let arrival =
+                    (record.kind == Call).then(|| self.arrival_of(place, &mut last_asked)).flatten();
+                if let Some(event) = arrival.and_then(|arrival| self.fruitless_retry(record, arrival)) {
+                    omitted.push(event);
+                    return false;
+                } else if record.kind == Kind::Because && omitted.contains(&self.trace.event_of(place)) {
+                    return false;
+                }
+                all.push((place, 4, Happening::Record));
+                all.extend(
+                    arrival.map(|arrival| {
+                        (arrival, if arrival == place { 5 } else { 1 }, Happening::Asked(place))
+                    }),
+                );
+            }
+            false
+        });
+        for (place, violation) in self.words.run.violations().iter().enumerate() {
+            let last = self.trace.records_until(violation.event).saturating_sub(1);
+            all.extend(records.contains(&last).then_some((last, 7, Happening::Violation(place))));
+        }
+        self.out.omits_retries = !omitted.is_empty();
+        all.sort_by_cached_key(|(record, rank, _)| (*record as u64) << 3 | rank);
+        all.into_iter().map(|(record, _, happening)| (record, happening)).collect()
+    }
+
+    fn is_folded(&self, record: usize) -> bool {
+        self.folds.iter().any(|fold| fold.records.contains(&record))
+    }
+
+    /// Adds a step, after a divider if the run was idle for long.
+    pub(super) fn push(&mut self, lane: usize, record: usize, order: Order) -> usize {
+        let (at, event) = (self.trace.records()[record].at(), self.trace.event_of(record));
+        let is_after_cut = self.out.steps.last().is_some_and(|last| last.divider == Some(Divider::Cut))
+            || self.out.steps.iter().all(|step| step.divider.is_some());
+        let is_quiet = order == Order::All && self.open == 0 && !self.has_failed && self.pending.is_empty();
+        if at - self.now >= self.idle && !is_after_cut {
+            let text = said!(self.words.lang, "+{ms} ms", ms = (at - self.now).as_ms().round());
+            self.divide(record, Divider::Cut, text);
+        }
+        self.now = at;
+        self.out.steps.push(Step { lane, record, event, at, order, is_quiet, ..Step::default() });
+        if order != Order::Free {
+            self.last[lane] = Some(self.out.steps.len() - 1);
+        }
+        self.out.steps.len() - 1
+    }
+
+    fn divide(&mut self, record: usize, divider: Divider, text: String) {
+        let (at, event) = (self.trace.records()[record].at(), self.trace.event_of(record));
+        let colour = if divider == Divider::Cut { Colour::Hue(0) } else { Colour::Bad };
+        let (note, divider) = (Some(Note { text, colour }), Some(divider));
+        self.out.steps.push(Step { record, event, at, note, divider, ..Step::default() });
+        // Nothing continues a step across a divider.
+        self.last
+            .iter_mut()
+            .for_each(|last| *last = last.filter(|last| self.out.steps[*last].event == event));
+    }
+
+    /// The step of an event on a lane, if it has one.
+    pub(super) fn step_of(&self, lane: usize, event: u32) -> Option<usize> {
+        self.last[lane].filter(|last| self.out.steps[*last].event == event)
+    }
+
+    /// The step on a lane for a record. The end of a disk write and a message to oneself continue the step before.
+    pub(super) fn step(&mut self, lane: usize, record: usize) -> usize {
+        let event = self.trace.event_of(record);
+        if let Some(step) = self.step_of(lane, event) {
+            return step;
+        }
+        let cause = &self.trace.event(event)[0];
+        if cause.kind != Kind::Written && (cause.kind != Kind::Arrive || cause.peer != cause.node) {
+            return self.push(lane, record, Order::All);
+        }
+        let is_continued = |last: &usize| {
+            let step = &self.out.steps[*last];
+            step.mark.is_none()
+                && cause.at() - step.at < self.idle
+                && (!step.sends || cause.kind == Kind::Arrive)
+        };
+        match self.last[lane].filter(is_continued) {
+            Some(last) => {
+                self.out.steps[last].event = event;
+                last
+            }
+            None => self.push(lane, record, Order::Lane),
+        }
+    }
+
+    /// Adds words to a step: inside its mark if that is from the same event, and otherwise beside its lane.
+    pub(super) fn note(&mut self, step: usize, text: String, colour: Colour) {
+        let (step, comma) = (&mut self.out.steps[step], self.words.lang.marks().comma);
+        match &mut step.note {
+            Some(note) if !note.text.split(comma).any(|known| known == text) => {
+                note.text = format!("{}{comma}{text}", note.text)
+            }
+            Some(_) => {}
+            None => step.note = Some(Note { text, colour }),
+        }
+    }
+
+    fn on_close(&mut self, place: usize, round: usize, node: NodeId) {
+        let own = &self.all.rounds[round];
+        let Some(tally) = own.tallies.iter().find(|tally| tally.node == node) else { return };
+        if own.tally().is_some_and(|first| first.node == node) {
+            (self.open, self.has_failed) = (self.open.saturating_sub(1), tally.result != RoundResult::Won);
+        }
+        if matches!(tally.result, RoundResult::Won | RoundResult::Refused) {
+            self.on_result(place, round, node, tally.result);
+        }
+    }
+
+    fn on_record(&mut self, place: usize, record: &Record) {
+        let lang = self.words.lang;
+        let detail = record.detail();
+        if let Detail::Because { rule } = detail {
+            self.on_rule(place, record.node, rule);
+        } else if let Detail::Role { role, epoch, leads } = detail {
+            self.on_role(place, record.node, (role, epoch, leads));
+        } else if let Detail::Fault { which, opens } = detail {
+            let Some(fault) = self.words.run.plan().faults.get(which) else { return };
+            if !self.is_shown_by_marks(fault) {
+                let is_partition = matches!(fault.kind, FaultKind::Partition { .. });
+                let fault = self.words.names.apply(&names::fault(&fault.kind, self.roles.len(), lang));
+                let text = match (opens, is_partition) {
+                    (true, _) => fault,
+                    (false, true) => said!(lang, "the partition heals"),
+                    (false, false) => said!(lang, "{fault} ends", fault),
+                };
+                // One line stands for all links that fail together.
+                let is_again = |last: &Step| last.divider == Some(Divider::Fault) && last.at == record.at();
+                match self
+                    .out
+                    .steps
+                    .last_mut()
+                    .filter(|last| is_again(last))
+                    .and_then(|last| last.note.as_mut())
+                {
+                    Some(note) if !note.text.ends_with('…') => note.text.push_str(" …"),
+                    Some(_) => {}
+                    None => self.divide(place, Divider::Fault, text),
+                }
+            }
+        } else if record.kind == Kind::Change {
+            self.divide(place, Divider::Fault, said!(lang, "the weights change"));
+        } else if matches!(record.kind, Kind::Crash | Kind::Pause | Kind::Boot | Kind::Resume) {
+            self.on_health(place, record);
+        } else {
+            self.on_client_record(place, record);
+        }
+    }
+
+    /// Whether the marks on the lanes show a fault, so that it needs no divider.
+    fn is_shown_by_marks(&self, fault: &Fault) -> bool {
+        let FaultKind::Cut { from, .. } = fault.kind else {
+            return matches!(fault.kind, FaultKind::Crash { .. } | FaultKind::Pause { .. });
+        };
+        let drawn = self.all.messages.iter().zip(&self.selection.messages).filter(|(_, is_drawn)| **is_drawn);
+        let mut cut =
+            drawn.map(|(message, _)| message).filter(|message| message.loss(self.trace) == Some(Loss::Cut));
+        cut.any(|message| {
+            let at = self.trace.records()[message.end.unwrap_or(message.sent)].at();
+            from.contains(message.from) && fault.from <= at && fault.until.is_none_or(|until| at <= until)
+        })
+    }
+
+    fn on_rule(&mut self, place: usize, node: NodeId, rule: Fact) {
+        let (Some(lane), event) = (self.lanes.of_node(node), self.trace.event_of(place)) else { return };
+        let cause = &self.trace.event(event)[0];
+        let is_own = self.own_event.filter(|(own, _)| *own == event).map(|(_, step)| step);
+        let is_message = cause.kind == Kind::Arrive && cause.peer != node;
+        let known = self.step_of(lane, event);
+        // What a hidden message causes is hidden with it.
+        if is_own.is_none()
+            && known.is_none()
+            && (is_message || self.is_folded(place) || self.lanes.is_merged(lane))
+        {
+            return;
+        }
+        let Some(text) = self.texts.note(node, rule, place) else { return };
+        let step = is_own.unwrap_or_else(|| self.step(lane, place));
+        let (is_merged, comma) = (self.lanes.is_merged(lane), self.words.lang.marks().comma);
+        let own = &mut self.out.steps[step];
+        let mark = if is_own.is_some() { own.own_vote.as_mut() } else { own.mark.as_mut() };
+        match mark.filter(|mark| mark.event == event) {
+            Some(_) if is_merged => {}
+            Some(mark) if mark.note.text.is_empty() => mark.note.text = text,
+            Some(mark) => mark.note.text = format!("{}{comma}{text}", mark.note.text),
+            None => {
+                let colour = own.inbound.last().map(|arrow| self.out.arrows[*arrow].colour);
+                self.note(step, text, colour.unwrap_or(Colour::Hue(0)));
+            }
+        }
+    }
+
+    /// Begins the bands of the nodes that lead, or are down or paused, when the diagram begins.
+    fn begin_bands(&mut self) {
+        let start = self.scope.records.start;
+        for node in NodeId::all(self.roles.len()).filter(|_| start > 0) {
+            let last = |kinds| self.trace.last(0..start, &Sieve::of(kinds).at(node), &mut |_, _| true);
+            let [role, health] =
+                [last(&[Kind::Role]), last(&[Kind::Crash, Kind::Pause, Kind::Boot, Kind::Resume])];
+            let (Some(lane), Some(role)) = (self.lanes.of_node(node), role) else { continue };
+            let health =
+                health.filter(|place| matches!(self.trace.records()[*place].kind, Kind::Crash | Kind::Pause));
+            if let Detail::Role { role, epoch, leads } = self.trace.records()[role].detail() {
+                self.roles[node.index()] = Some((role, leads));
+                let is_down = health.is_some_and(|place| self.trace.records()[place].kind == Kind::Crash);
+                if leads && !is_down && !self.lanes.is_merged(lane) {
+                    self.out.bands.push(Band {
+                        lane,
+                        from: None,
+                        until: None,
+                        hue: Some(self.hues.of(node, epoch)),
+                    });
+                }
+            }
+            if let Some(health) = health {
+                self.stopped.insert(node);
+                if self.lanes.all[lane].nodes.minus(self.stopped).is_empty() {
+                    self.out.bands.push(Band { lane, from: None, until: None, hue: None });
+                    let step = self.push(lane, start.min(self.trace.records().len() - 1), Order::Lane);
+                    self.out.steps[step].mark = Some(self.fault_mark(&self.trace.records()[health], None));
+                    self.out.steps[step].event = 0;
+                }
+            }
+        }
+    }
+
+    fn fault_mark(&self, record: &Record, fault: Option<usize>) -> Mark {
+        let lang = self.words.lang;
+        let plan = self.words.run.plan();
+        let is_power_cut = fault
+            .and_then(|fault| plan.faults.get(fault))
+            .is_some_and(|own| plan.manner(own) == Manner::PowerCut);
+        let text = match record.detail() {
+            _ if is_power_cut => said!(lang, "no power"),
+            Detail::Crash { amnesia: true } => said!(lang, "crashed, disk lost"),
+            detail if matches!(detail, Detail::Crash { .. }) => names::CRASHED.get(lang).to_owned(),
+            _ => names::PAUSED.get(lang).to_owned(),
+        };
+        Mark { kind: MarkKind::Fault(fault), note: Note { text, colour: Colour::Bad }, event: 0 }
+    }
+
+    /// Ends the band of a lane that is a leader's, or that is not.
+    fn end_band(&mut self, lane: usize, is_leader: bool, step: Option<usize>) {
+        let is_open =
+            |band: &&mut Band| band.lane == lane && band.hue.is_some() == is_leader && band.until.is_none();
+        let Some(place) = self.out.bands.iter_mut().rposition(|band| is_open(&band)) else { return };
+        match step {
+            Some(_) => self.out.bands[place].until = step,
+            None => _ = self.out.bands.remove(place),
+        }
+    }
+
+    fn on_health(&mut self, place: usize, record: &Record) {
+        let Some(lane) = self.lanes.of_node(record.node) else { return };
+        let is_stopped = |builder: &Self| builder.lanes.all[lane].nodes.minus(builder.stopped).is_empty();
+        let (was_stopped, stops) = (is_stopped(self), matches!(record.kind, Kind::Crash | Kind::Pause));
+        let has_changed =
+            if stops { self.stopped.insert(record.node) } else { self.stopped.remove(record.node) };
+        if stops && is_stopped(self) && (has_changed || !self.lanes.is_merged(lane)) {
+            let step = self.push(lane, place, Order::All);
+            let cause = self.trace.event(self.trace.event_of(place))[0].detail();
+            let fault = if let Detail::Fault { which, .. } = cause { Some(which) } else { None };
+            self.out.steps[step].mark =
+                Some(self.fault_mark(record, fault.filter(|_| !self.lanes.is_merged(lane))));
+            if record.kind == Kind::Crash {
+                self.end_band(lane, true, Some(step));
+            }
+            self.out.bands.extend((!was_stopped).then_some(Band {
+                lane,
+                from: Some(step),
+                until: None,
+                hue: None,
+            }));
+        } else if was_stopped && !stops {
+            let step = self.push(lane, place, Order::All);
+            self.end_band(lane, false, Some(step));
+            let lang = self.words.lang;
+            let text =
+                if record.kind == Kind::Boot { said!(lang, "restarts") } else { said!(lang, "resumes") };
+            self.note(step, text, Colour::Hue(0));
+        }
+    }
+
+    fn on_role(&mut self, place: usize, node: NodeId, (role, epoch, leads): (u8, u32, bool)) {
+        let before = self.roles[node.index()].replace((role, leads));
+        let Some(lane) = self.lanes.of_node(node).filter(|lane| !self.lanes.is_merged(*lane)) else { return };
+        let Some(word) = self.words.spec.roles.get(usize::from(role)) else { return };
+        // Without declared rounds, roles are all that is known about what a node does.
+        let is_news = match self.words.spec.rounds.is_empty() {
+            true => word.rank > 0 && before != Some((role, leads)),
+            false => leads && word.is_office() && before.is_none_or(|(_, led)| !led),
+        };
+        let hue = self.hues.of(node, epoch);
+        if is_news && !self.is_folded(place) {
+            let step = self.step(lane, place);
+            self.note(step, self.words.names.apply(word.name.get(self.words.lang)), Colour::Hue(hue));
+        }
+        let is_leading = self
+            .out
+            .bands
+            .iter()
+            .any(|band| band.lane == lane && band.hue == Some(hue) && band.until.is_none());
+        if !leads || !is_leading {
+            let step = self.step_of(lane, self.trace.event_of(place)).or(self.out.steps.len().checked_sub(1));
+            self.end_band(lane, true, step);
+            self.out.bands.extend((leads && word.is_office()).then_some(Band {
+                lane,
+                from: step,
+                until: None,
+                hue: Some(hue),
+            }));
+        }
+    }
+}

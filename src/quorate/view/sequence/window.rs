@@ -1,0 +1,62 @@
+//! Limits a diagram of a long run to a part of its trace. Parts are measured in requests, because replies and heartbeats
+//! can be many times as numerous.
+
+use crate::model::Tone;
+use crate::rounds::Rounds;
+use crate::sim::{Cluster, Kind, Sieve};
+use std::ops::Range;
+
+/// The smallest number of requests in a page.
+const PAGE_MIN: usize = 400;
+
+/// A sieve for the requests of nodes and clients.
+fn requests(run: &dyn Cluster) -> Sieve {
+    let spec = run.spec();
+    let is_grant =
+        |name| spec.rounds.iter().flat_map(|table| table.kinds).any(|kind| kind.grants.contains(&name));
+    let words = spec.messages.iter().zip(0..=u8::MAX);
+    let asking = words.filter(|(word, _)| word.tone != Tone::Routine && !is_grant(word.name));
+    asking.fold(Sieve::of(&[Kind::Call]), |sieve, (_, code)| sieve.and(Kind::Send, code))
+}
+
+/// The number of requests in a page, which is enough for several rounds.
+fn page(run: &dyn Cluster) -> usize {
+    let nodes = run.rule().nodes();
+    let is_all_to_all = run.spec().byzantine.is_some();
+    PAGE_MIN.max(if is_all_to_all { 3 * nodes * nodes } else { 12 * nodes })
+}
+
+/// The first record of the event that a record belongs to.
+pub(crate) fn event_start(run: &dyn Cluster, record: usize) -> usize {
+    run.trace().records_until(run.trace().event_of(record).saturating_sub(1))
+}
+
+/// The record some pages before another, or 0 if there are no earlier requests.
+pub(crate) fn back(run: &dyn Cluster, from: usize, pages: f64) -> usize {
+    let mut left = (page(run) as f64 * pages) as usize;
+    let found = run.trace().last(0..from, &requests(run), &mut |_, _| {
+        left = left.saturating_sub(1);
+        left == 0
+    });
+    found.map_or(0, |record| event_start(run, record))
+}
+
+/// The record some pages after another; `None` if there are not that many before `end`.
+pub(crate) fn forward(run: &dyn Cluster, from: usize, pages: f64, end: usize) -> Option<usize> {
+    let mut left = (page(run) as f64 * pages) as usize;
+    let found = run.trace().first(from..end, &requests(run), &mut |_, _| {
+        left = left.saturating_sub(1);
+        left == 0
+    });
+    found.map(|record| event_start(run, record)).filter(|record| *record > from)
+}
+
+/// Whether any request comes before a record.
+pub(crate) fn has_earlier(run: &dyn Cluster, record: usize) -> bool {
+    run.trace().last(0..record, &requests(run), &mut |_, _| true).is_some()
+}
+
+/// The rounds that reach into some records. Reading begins earlier, to find those that are under way.
+pub(crate) fn rounds(run: &dyn Cluster, records: &Range<usize>) -> Rounds {
+    Rounds::of(run, back(run, records.start, 0.5)..records.end)
+}

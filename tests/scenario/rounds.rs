@@ -1,0 +1,173 @@
+//! The rounds of a run agree with its trace, its quorum rule and the quorums that the simulator saw.
+
+use crate::support::fuzz::{Random, fuzz};
+use crate::support::runs::any_configured_run;
+use quorate::ask::Run;
+use quorate::catalogue::PROTOCOLS;
+use quorate::model::rounds::Needs;
+use quorate::model::{ArgKind, NodeId, Spec};
+use quorate::rounds::{Answer, Part, Round, RoundResult, Rounds};
+use quorate::scenario::{Scenario, from_json};
+use quorate::sim::{Cluster, Detail, Kind, Loss, Moment};
+use serde_json::{Value, json};
+
+/// A scenario of any protocol with faults, random weights, and at times a slow disk or a lossy network.
+fn any_run(random: &mut Random) -> String {
+    let mut document: Value = serde_json::from_str(&any_configured_run(random)).expect("JSON");
+    document["duration"] = json!(1_200);
+    let usual = from_json(&document.to_string()).expect("a scenario").weights;
+    let weights: Vec<u8> = usual.iter().map(|own| own.min(&1) * random.pick(&[1, 1, 2, 5])).collect();
+    let extras = [
+        ("weights", json!(weights)),
+        ("disk", json!([1, 1 + random.below(40)])),
+        ("network", json!({"delay": [2, 30], "loss": 0.05, "duplicates": 0.05})),
+    ];
+    for (field, value) in extras {
+        let mut changed = document.clone();
+        changed[field] = value;
+        // A cluster's weights follow from its table.
+        let refusal = from_json(&changed.to_string()).err();
+        assert!(field == "weights" || refusal.is_none(), "{refusal:?}");
+        if refusal.is_none() && random.below(2) == 0 {
+            document = changed;
+        }
+    }
+    document.to_string()
+}
+
+fn facts_of<'a>(
+    spec: &'a Spec,
+    name: &'a str,
+) -> impl Iterator<Item = &'static (&'static str, ArgKind)> + 'a {
+    let of_messages = spec.messages.iter().filter(move |word| word.name == name).flat_map(|word| word.args);
+    of_messages.chain(spec.rules.iter().filter(move |word| word.name == name).flat_map(|word| word.args))
+}
+
+fn placeholders(text: &str) -> impl Iterator<Item = &str> {
+    text.split('{')
+        .skip(1)
+        .filter_map(|rest| rest.split('}').next())
+        .map(|name| name.trim_start_matches(['@', '~']))
+}
+
+#[test]
+fn every_protocol_declares_its_rounds_in_the_words_of_its_trace() {
+    let mut wrong = Vec::new();
+    for entry in PROTOCOLS.iter() {
+        let spec = entry.spec;
+        let is_message = |name: &&str| spec.messages.iter().any(|word| word.name == *name);
+        let is_rule = |name: &&str| spec.rules.iter().any(|word| word.name == *name);
+        let has_fact =
+            |names: &[&str], fact| names.iter().any(|name| facts_of(spec, name).any(|(own, _)| *own == fact));
+        let mut check =
+            |holds: bool, name: &str| wrong.extend((!holds).then(|| format!("{}: {name}", spec.id)));
+        check(spec.rounds.iter().any(|table| !table.kinds.is_empty()), "any round");
+        for kind in spec.rounds.iter().flat_map(|table| table.kinds) {
+            [kind.requests, kind.grants].concat().iter().for_each(|name| check(is_message(name), name));
+            kind.refusals.iter().for_each(|name| check(is_message(name) || is_rule(name), name));
+            let rules = [kind.opens, kind.counts, kind.wins, kind.loses, kind.gives_up].concat();
+            rules.iter().for_each(|name| check(is_rule(name), name));
+            let facts = placeholders(kind.heading.en)
+                .filter(|name| *name != "entry")
+                .chain(kind.subject.iter().copied());
+            facts.for_each(|fact| check(has_fact(&[kind.requests, kind.opens].concat(), fact), fact));
+        }
+        for (rules, text) in spec.rounds.iter().flat_map(|table| table.notes) {
+            for rule in *rules {
+                check(is_rule(rule), rule);
+                placeholders(text.en)
+                    .for_each(|fact| check(has_fact(&[rule], fact), &format!("{rule}.{fact}")));
+            }
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+/// A round is won if its asker has acted, and then on a quorum.
+fn assert_results(scenario: &Scenario, run: &dyn Cluster, round: &Round, place: &str) {
+    let Some(kind) = round.kind else { return assert!(round.tallies.is_empty(), "{place}") };
+    let is_plain = scenario.changes.is_empty()
+        && run.rule().liars().is_empty()
+        && scenario.entry.id != "replicated-commit";
+    for tally in &round.tallies {
+        let (count, is_won) = (&tally.count, tally.result == RoundResult::Won);
+        assert_eq!(tally.end.is_none(), tally.result == RoundResult::Open, "{place}");
+        assert!(count.votes <= count.total, "{place}");
+        if let Some(end) = tally.end.filter(|_| is_won).map(|end| &run.trace().records()[end]) {
+            let rule = end.rule().map(|rule| run.spec().rules[usize::from(rule.code)].name);
+            assert!(end.node == tally.node && kind.wins.contains(&rule.expect("a rule")), "{place}");
+            assert!(count.votes >= count.needed, "won without a quorum: {place}");
+        }
+        let Needs::Quorum(phase) = kind.needs else { continue };
+        if is_plain && kind.reports.is_none() && kind.grants.len() <= 1 && !kind.is_all_to_all {
+            assert_eq!(run.rule().is_quorum(phase, count.yes), is_won, "{place}");
+        }
+    }
+}
+
+/// Each answer that did not come has its reason in the trace.
+fn assert_answers(run: &dyn Cluster, all: &Rounds, round: &Round, place: &str) {
+    let (records, last) = (run.trace().records(), all.last_record(round));
+    let since = || records[round.start..].iter();
+    let vanishes = |voter: NodeId, losses: &[Loss]| {
+        since().any(|record| {
+            let Detail::Vanish { sent, why } = record.detail() else { return false };
+            let is_of_round = round.messages.iter().any(|message| all.messages[*message].sent == sent);
+            losses.contains(&why) && [record.node, record.peer].contains(&voter) && is_of_round
+        })
+    };
+    let was_down = |voter: NodeId| {
+        let mut lives = records[..=last].iter().enumerate().filter(|(_, record)| record.node == voter);
+        let before = lives
+            .clone()
+            .rfind(|(at, record)| *at <= round.start && matches!(record.kind, Kind::Boot | Kind::Crash));
+        before.is_some_and(|(_, record)| record.kind == Kind::Crash)
+            || lives.any(|(at, record)| at > round.start && record.kind == Kind::Crash)
+    };
+    for (voter, answer, _) in all.answers(round, run) {
+        let replies = |part| {
+            round
+                .messages
+                .iter()
+                .map(|id| &all.messages[*id])
+                .any(|own| own.from == voter && own.part == part)
+        };
+        let holds = match answer {
+            Answer::Down => vanishes(voter, &[Loss::Down]) || was_down(voter),
+            Answer::Cut => vanishes(voter, &[Loss::Cut]),
+            Answer::Lost => vanishes(voter, &[Loss::Chance, Loss::Broken, Loss::Hand]),
+            Answer::No => replies(Part::Refusal) || round.is_all_to_all(),
+            _ => true,
+        };
+        assert!(holds, "{voter} is {answer:?}: {place}");
+    }
+}
+
+/// The simulator finds quorums in the nodes' state, and not in their rules. Each of them has won a round.
+fn assert_quorums(run: &dyn Cluster, all: &Rounds) {
+    for quorum in run.quorums() {
+        let is_own = |round: &&Round| {
+            let is_there = |end: usize| run.trace().event_of(end) == quorum.event;
+            let mut won = round.tallies.iter().filter(|tally| tally.result == RoundResult::Won);
+            won.any(|tally| tally.node == quorum.by && tally.end.is_some_and(is_there))
+        };
+        assert!(all.rounds.iter().find(is_own).is_some(), "no round for {quorum:?}");
+    }
+}
+
+#[test]
+fn a_round_is_won_exactly_when_its_asker_acts_on_a_quorum_and_each_missing_answer_has_a_record() {
+    fuzz(460, any_run, |text, _| {
+        let scenario = from_json(text).expect("a scenario");
+        let mut run = Run::of(&scenario).cluster;
+        run.seek(Moment::Time(run.end()));
+        let all = Rounds::of(&*run, 0..usize::MAX);
+        for round in &all.rounds {
+            let place =
+                format!("at {} ms: {:?}", run.trace().records()[round.start].at().as_ms(), round.tallies);
+            assert_results(&scenario, &*run, round, &place);
+            assert_answers(&*run, &all, round, &place);
+        }
+        assert_quorums(&*run, &all);
+    });
+}
