@@ -93,7 +93,7 @@
   let asked = 0;
 
   class QuorateRun extends HTMLElement {
-    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label".split(" ");
+    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label since hide".split(" ");
     #root = this.attachShadow({ mode: "open" });
     #given = null;
     #frame = null;
@@ -242,8 +242,9 @@
       const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open: "watch" });
       const put = (part, name, short = name) => this.getAttribute(name) && part.set(short, this.getAttribute(name));
       // slides.js sets `slide`.
-      for (const name of "controls edits keys slide label".split(" ")) put(query, name);
+      for (const name of "controls edits keys slide label since hide".split(" ")) put(query, name);
       if (this.#isFigure()) query.set("vary", this.getAttribute("vary"));
+      if (query.has("since") || query.has("hide")) hash.set("open", "sequence");
       put(hash, "open");
       put(hash, "at", "t");
       frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;

@@ -329,6 +329,10 @@ export interface RenderOptions {
   show?: "watch" | "stage" | "lanes" | "both";
   /** By default the scene, or the view that the story chooses. An animation takes none. */
   view?: "scene" | "sequence" | "quorums";
+  /** The time at which a sequence diagram begins, in ms; by default it shows the exchange that leads to `at`. */
+  since?: number;
+  /** The kinds of message that a sequence diagram leaves out, separated by commas, such as `PreVote,Commit`. */
+  hide?: string;
   /** By default `auto`: as the reader's system is set. */
   theme?: "light" | "dark" | "auto";
   /** With `none`, the page around the picture shows through. */

@@ -21,7 +21,10 @@ export function figure(source, attributes, home) {
   const link = fragment(source) + (attributes.at ? `&t=${attributes.at}` : "");
   const view = ["sequence", "quorums"].includes(attributes.open) ? ["--view", attributes.open] : [];
   const varied = attributes.vary ? ["--vary", attributes.vary, ...(attributes.at ? ["--at", attributes.at] : [])] : [];
-  const poster = quorate(["render", link, ...view, ...varied, "--ground", "none", "--width", "440", "--lang", LANG]);
+  const excerpt = ["since", "hide"].filter((name) => attributes[name]).flatMap((name) => [`--${name}`, attributes[name]]);
+  // At this width, time runs to the right as it does in the embed.
+  const width = attributes.open === "sequence" && !attributes.vary ? "700" : "440";
+  const poster = quorate(["render", link, ...view, ...varied, ...excerpt, "--ground", "none", "--width", width, "--lang", LANG]);
   const opens = (view, label) => `<a href="${escaped(`${home}${link}&open=${view}`)}" target="_blank">${say(label)}</a>`;
   const written = Object.entries({ ...attributes, scenario: source }).map(([name, value]) => `${name}="${escaped(value)}"`);
   const element = (alt) => `<quorate-run ${written.join(" ")}><img alt="${alt}" src="${dataAddress("image/svg+xml", poster)}"></quorate-run>`;

@@ -6,7 +6,16 @@ crate::words::words! {
     HOW_SHORT: "Swipe to partition";
     HOW_QUORUMS: "These are example quorums, not from this run. Tap a node to take it down.";
     HOW_QUORUMS_SHORT: "Examples only. Tap a node to crash it.";
-    HOW_SEQUENCE: "Tap an event to see what happened before it.";
+    HOW_SEQUENCE: "Tap a round, a message or an answer. Drag a crash along its lane.";
+    HOW_SEQUENCE_SHORT: "Tap a message or an answer";
+    SEQUENCE: "Sequence diagram. Use the arrow keys to navigate, and Enter to select a round, a message or an answer.";
+    ROUNDS: "Rounds";
+    SCROLL_TO_START: "Scroll to the start";
+    SCROLL_TO_NOW: "Scroll to the present";
+    FAULT_OF: "Time of the fault of {node}";
+    ANSWER_OF: "{node} at {at}";
+    NO_RULE: "The trace records no rule for this step.";
+    FIELDS: "Fields";
     HOW_SITES: "Drag a node to another site, or to an empty area to create a site.";
     HOW_SITES_SHORT: "Drag the nodes";
     SITE: "Site";
@@ -38,6 +47,7 @@ crate::words::words! {
     VIEW_SEQUENCE: "Sequence";
     VIEW_QUORUMS: "Quorums";
     CLOCKS: "Logical clocks";
+    CLOCKS_NONE: "No clocks";
     CLOCKS_LAMPORT: "Lamport clocks";
     CLOCKS_VECTOR: "Vector clocks";
     NEEDS_FEWER: "{phase}: decrease the threshold";

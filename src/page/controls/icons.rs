@@ -32,6 +32,8 @@ pub(crate) enum Icon {
     Up,
     Down,
     Link,
+    First,
+    Last,
 }
 
 impl Icon {
@@ -62,6 +64,8 @@ impl Icon {
             Self::Clock => "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M12 7v5l3 2",
             Self::Halt => "M8 3h8l5 5v8l-5 5H8l-5-5V8zM8 12h8",
             Self::Link => "M9 17H7A5 5 0 0 1 7 7h2M15 7h2a5 5 0 1 1 0 10h-2M8 12h8",
+            Self::First => "M5 5v14M20 12H9M14 7l-5 5 5 5",
+            Self::Last => "M19 5v14M4 12h11M10 7l5 5-5 5",
             Self::Dash => "M6 12h12",
             Self::Search => "M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M15.5 15.5L21 21",
             Self::Play => "M7 4l13 8-13 8z",

@@ -3,8 +3,11 @@
 use super::mode::{Mode, field};
 use super::{Theme, storage};
 use crate::platform::dom;
-use quorate::model::Lang;
+use quorate::draw::Excerpt;
+use quorate::model::{Lang, Time};
 use quorate::scenario;
+use std::sync::OnceLock;
+use wasm_bindgen::JsValue;
 
 /// A part of the workbench that an embedded page shows on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,6 +125,17 @@ impl Controls {
             Self::None => "none",
         }
     }
+}
+
+/// The part of the run that the Sequence view of an embed shows. A `since` that is not a time counts as absent.
+pub(crate) fn excerpt() -> Excerpt<'static> {
+    static HIDE: OnceLock<String> = OnceLock::new();
+    let get = |name| query().filter(|query| query.has("embed")).and_then(|query| query.get(name));
+    let ms = get("since")
+        .map(|ms| JsValue::from(ms).unchecked_into_f64())
+        .filter(|ms| ms.is_finite() && *ms >= 0.0);
+    let since = ms.map(|ms| Time((ms * 1_000.0).round() as u64));
+    Excerpt { since, hide: HIDE.get_or_init(|| get("hide").unwrap_or_default()) }
 }
 
 /// The query of the address.

@@ -18,7 +18,7 @@ mod tab;
 
 pub(crate) use page::Page;
 pub(crate) use props::{ByAddress, PanelProps};
-pub(crate) use rest::{OutcomesProps, Parting, PinsProps, Place, Rest, StripProps};
+pub(crate) use rest::{OutcomesProps, Parting, PinsProps, Place, Rest, SequenceProps, StripProps};
 pub(crate) use shown::{Shown, Step};
 pub(crate) use tab::Tab;
 
@@ -348,6 +348,11 @@ impl Host {
     /// `tools`.
     pub(crate) fn answer(&self, place: &Place) -> Html {
         self.inner.rest.get().map(|rest| (rest.answer)(self, place)).unwrap_or_default()
+    }
+
+    /// The Sequence view.
+    pub(crate) fn sequence(&self, props: SequenceProps) -> Html {
+        self.inner.rest.get().map(|rest| (rest.sequence)(props)).unwrap_or_default()
     }
 
     /// The interventions on a timeline.

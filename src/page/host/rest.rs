@@ -2,13 +2,14 @@
 
 use super::mode::Mode;
 use super::{Host, PanelProps};
-use quorate::draw::Target;
+use quorate::draw::{Sight, Target};
 use quorate::model::{Lang, NodeId, NodeSet};
 use quorate::scenario::Scenario;
 use quorate::session::{Intent, Session, Side};
 use quorate::sim::{Cluster, Frame};
 use quorate::view::Lanes;
 use quorate::view::{Caption, Told};
+use std::rc::Rc;
 use yew::{Callback, Html, Properties};
 
 /// Functions of the rest of the page that the first part calls.
@@ -19,6 +20,8 @@ pub(crate) struct Rest {
     pub(crate) part: fn(&Host, Parting),
     /// Draws the menu beside something in the picture.
     pub(crate) answer: fn(&Host, &Place) -> Html,
+    /// Draws the Sequence view.
+    pub(crate) sequence: fn(SequenceProps) -> Html,
     /// Draws the interventions on a timeline.
     pub(crate) pins: fn(PinsProps) -> Html,
     /// Draws the requests, leaders and outages on a timeline.
@@ -73,6 +76,36 @@ pub(crate) struct Place {
     pub(crate) close: Callback<()>,
     /// Opens another menu in its place.
     pub(crate) turn: Callback<Target>,
+}
+
+/// The properties of the Sequence view.
+#[derive(Clone, Properties)]
+pub(crate) struct SequenceProps {
+    pub(crate) host: Host,
+    pub(crate) lang: Lang,
+    /// The lab.
+    pub(crate) side: Side,
+    /// Whether a story is told.
+    pub(crate) told: bool,
+    /// Whether it shows only the present exchange, in rows, as a file does.
+    pub(crate) wraps: bool,
+    /// The size of the picture.
+    pub(crate) size: (f64, f64),
+    /// Returns the moment on show, as the stage looks at it.
+    pub(crate) sight: Rc<dyn Fn(&Session) -> Sight<'_>>,
+}
+
+impl SequenceProps {
+    pub(crate) fn sight<'a>(&self, session: &'a Session) -> Sight<'a> {
+        (self.sight)(session)
+    }
+}
+
+impl PartialEq for SequenceProps {
+    /// The sight may change while the function stays the same, so the view is rendered whenever its stage is.
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
 }
 
 /// The properties of the interventions on a timeline.

@@ -141,7 +141,7 @@ fn details(props: &PanelProps, spec: &Spec, flight: &Flight, at: Time) -> Html {
     html! {
         <div class="message-body">
             <p class="mono">{ names::touched(spec, message.into(), lang) }</p>
-            { crate::script::body(flight, lang) }
+            { crate::script::body(&flight.brief, lang) }
             <dl class="fields">{ for fields.into_iter().map(field) }</dl>
             <div class="buttons">
                 { button(words::DROP, Touch::Drop) }

@@ -22,10 +22,9 @@ use crate::platform::interpreter;
 use crate::platform::parts::{self, later};
 use crate::words::NO_INTERPRETER;
 use quorate::model::late::{Functions, Late};
-use quorate::model::{Lang, Text};
+use quorate::model::{Fact, Lang, Text};
 use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent, Session};
-use quorate::sim::Flight;
 use wasm_bindgen_futures::spawn_local;
 pub(crate) use ways::{adopt, cards, open_code};
 use yew::prelude::*;
@@ -97,8 +96,8 @@ pub(crate) fn view(props: PanelProps) -> Option<Html> {
 }
 
 /// The body of a message that a script has sent.
-pub(crate) fn body(flight: &Flight, lang: Lang) -> Option<Html> {
-    let body = flight.brief.quote()?;
+pub(crate) fn body(message: &Fact, lang: Lang) -> Option<Html> {
+    let body = message.quote()?;
     Some(
         html! { <pre class="quote mono" tabindex="0" role="group" aria-label={words::BODY.get(lang)}>{ body }</pre> },
     )

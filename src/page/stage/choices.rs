@@ -4,9 +4,9 @@
 use crate::canvas::words;
 use crate::host::{Host, Parting};
 use crate::words::{say, span};
-use quorate::model::{FOLLOW, Key, Lang, NodeId, NodeSet, PROMOTE, Span, Text};
+use quorate::model::{FOLLOW, Key, Lang, NodeId, NodeSet, PROMOTE, Span, Text, Time};
 use quorate::session::{Action, Edit, Lab, Session, Touch};
-use quorate::sim::{Delay, Fault, FaultKind, Flight, Health, NodeFrame};
+use quorate::sim::{Delay, Fault, FaultKind, Flight, Health, Intervention, MessageName, NodeFrame};
 
 /// The additional delay of a link that is slowed down.
 const SLOWER: Span = Span::ms(100);
@@ -183,6 +183,14 @@ impl<'a> Choices<'a> {
         for (text, touch) in all {
             self.by_hand(text, Edit::Touch(flight.name(), touch), touch == Touch::Drop);
         }
+    }
+
+    /// A message that has arrived. The run changes from the time at which it was sent.
+    pub(super) fn past_message(&mut self, name: MessageName, sent: Time) {
+        let drop = if self.lab.scenario().is_liar(name.from) { words::WITHHOLD } else { words::DROP };
+        self.by_hand(drop, Edit::Intervene(Intervention::Drop { message: name.into(), at: sent }), true);
+        self.by_hand(words::DELAY, Edit::Touch(name, Touch::Delay(Touch::BY)), false);
+        self.by_hand(words::DUPLICATE, Edit::Touch(name, Touch::Duplicate(Touch::BY)), false);
     }
 
     /// The choices for a client that asks a node about a key.

@@ -7,7 +7,7 @@ use crate::canvas::palette::Palette;
 use crate::canvas::surface::Surface;
 use crate::host::Host;
 use crate::platform::dom;
-use quorate::draw::{Clocks, Moment, Sight, Stage, Target};
+use quorate::draw::{Clocks, Excerpt, Sight, Stage, Target};
 use quorate::model::{Lang, NodeSet};
 use quorate::scenario::{Scenario, View};
 use quorate::session::{Lab, Selection, Session, Side};
@@ -51,8 +51,7 @@ pub(super) struct Live {
     pub(super) sentence: Sentence,
     pub(super) view: View,
     pub(super) clocks: Clocks,
-    /// The chosen event of the sequence diagram.
-    pub(super) step: Option<Moment>,
+    excerpt: Excerpt<'static>,
     /// The nodes that were taken down in the view of the quorums.
     pub(super) down: NodeSet,
     /// Whether there was a partition at the present size; from then on nodes glide to their places.
@@ -81,7 +80,13 @@ impl Live {
     pub(super) fn new(
         &StageProps { side, told, is_figure, shows_overlap, is_presented, .. }: &StageProps,
     ) -> Self {
-        Self { side, told, is_figure, shows_overlap, is_presented, ..Self::default() }
+        let excerpt = crate::host::asked::excerpt();
+        Self { side, told, is_figure, shows_overlap, is_presented, excerpt, ..Self::default() }
+    }
+
+    /// Whether the [Sequence view](super::sequence) stands in the place of the drawing.
+    pub(super) fn has_strip(&self) -> bool {
+        self.view == View::Sequence && !self.is_figure
     }
 
     /// The selection as far as it concerns this stage. Messages and violations belong to the lab with the
@@ -113,7 +118,7 @@ impl Live {
             self.narrates_votes = session.opened().layout().narrates_votes;
         }
         if !last.ptr_eq(&self.opened) && !last.ptr_eq(&std::rc::Weak::new()) {
-            (self.down, self.step) = Default::default();
+            self.down = NodeSet::EMPTY;
             if !host.is_embedded() {
                 host.set_view(None);
             }
@@ -135,7 +140,8 @@ impl Live {
         // The menu of a node belongs to the scene.
         let is_asked = matches!(session.selection(), Selection::Node(_));
         if let Some(changed) = session.headlined().filter(|_| self.told && !is_asked) {
-            story.view = changed.view;
+            // A change that is made in the Sequence view is shown there.
+            story.view = if self.view == View::Sequence { View::Sequence } else { changed.view };
         }
         if self.is_figure {
             // It keeps its view, and points out no nodes for a caption that it does not show.
@@ -148,17 +154,20 @@ impl Live {
         if (view, story.shown, story.violation) != (self.view, self.story.shown, self.story.violation) {
             host.repaint();
         }
+        if view == View::Sequence && self.view != view {
+            host.fetch_rest();
+        }
         (self.story, self.view) = (story, view);
         self.set(host, session);
         self.has_parted |= !self.stage.sides().is_empty();
         self.rendered = (false, dom::now_ms());
     }
 
-    fn sight<'a>(&self, session: &'a Session) -> Sight<'a> {
+    pub(super) fn sight<'a>(&self, session: &'a Session) -> Sight<'a> {
         let lab = lab(session, self.side);
         let mut sight = Sight::new(lab.layout(), lab.run(), lab.frame(), self.lang, self.size);
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
-        (sight.down, sight.clocks, sight.step) = (self.down, self.clocks, self.step);
+        (sight.down, sight.clocks, sight.excerpt) = (self.down, self.clocks, self.excerpt);
         (sight.is_figure, sight.shows_overlap) = (self.is_figure, self.shows_overlap);
         sight.shows_voters |= self.is_presented || self.narrates_votes;
         sight.has_steppers = !self.is_figure && !self.has_votes && session.may_edit("weights");
@@ -181,7 +190,11 @@ impl Live {
 
     /// Draws the moment on show. Returns whether drawing or sentence have changed.
     fn set(&mut self, host: &Host, session: &Session) -> bool {
-        let is_new = self.size.0 > 0.0 && self.size.1 > 0.0 && self.stage.set(&self.sight(session));
+        if self.has_strip() {
+            self.stage = Stage::default();
+        }
+        let is_drawn = self.size.0 > 0.0 && self.size.1 > 0.0 && !self.has_strip();
+        let is_new = is_drawn && self.stage.set(&self.sight(session));
         is_new | (!self.told && self.sentence.follow(host, session, self.side, self.lang))
     }
 

@@ -8,6 +8,7 @@ mod live;
 mod pointer;
 pub(crate) mod popover;
 mod sentence;
+pub(crate) mod sequence;
 pub(crate) mod sites;
 mod things;
 pub(crate) mod ties;
@@ -15,16 +16,17 @@ pub(crate) mod views;
 
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::{Host, PanelProps, Parting, Place};
+use crate::host::asked;
+use crate::host::{Host, PanelProps, Parting, Place, SequenceProps};
 use crate::platform::dom;
 use live::Live;
 use pointer::Pointer;
 use quorate::draw::Target;
-use quorate::model::{Lang, NodeId};
+use quorate::model::{Lang, NodeId, NodeSet};
 use quorate::scenario::{Parameter, View};
 use quorate::session::{Action, Selection, Session, Side};
 use quorate::tell::Topic;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use things::{Deed, Layers, Things};
 use yew::prelude::*;
@@ -57,6 +59,14 @@ pub(crate) struct StageProps {
     pub(crate) shows_overlap: bool,
 }
 
+/// The voters and the hue of the round that is selected in the Sequence view, for the votes bar.
+#[derive(Default)]
+pub(crate) struct ChosenRound(pub(crate) Cell<Option<(NodeSet, u8)>>);
+
+/// The height that an embedded Sequence view needs to show its whole exchange, in px.
+#[derive(Default)]
+pub(crate) struct WantedHeight(pub(crate) Cell<i32>);
+
 /// An open menu.
 #[derive(Clone, Debug, PartialEq)]
 struct Open {
@@ -83,10 +93,6 @@ impl Hands {
                 // The wall is about to go, and the focus must not go with it.
                 from.iter().for_each(|wall| things::focus_beside(wall, false));
                 host.part(Parting::Heal);
-            }
-            Deed::Tap(Target::Step(step), _) => {
-                let chosen = &mut self.live.borrow_mut().step;
-                *chosen = Some(step).filter(|_| *chosen != Some(step));
             }
             Deed::Tap(Target::Node(node), _) if self.live.borrow().view == View::Quorums => {
                 let down = &mut self.live.borrow_mut().down;
@@ -243,6 +249,19 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     };
     let bar =
         views::bar(host, &live, lang, is_fresh && told && host.read(|session| session.headlined().is_none()));
+    let sequence = (live.borrow().has_strip() && width > 0.0).then(|| {
+        let wraps = host.is_embedded() && host.page().asked().view == Some(asked::View::Sequence);
+        let (live, size) = (Rc::clone(&live), (width, height));
+        host.sequence(SequenceProps {
+            host: host.clone(),
+            lang,
+            side,
+            told,
+            wraps,
+            size,
+            sight: Rc::new(move |session| live.borrow().sight(session)),
+        })
+    });
     let live = live.borrow();
     let drawing = live.stage.drawing();
     // Messages cannot be aimed at while they come and go.
@@ -260,7 +279,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <div
                     {class}
                     ref={field}
-                    inert={props.is_figure}
+                    inert={props.is_figure || sequence.is_some()}
                     onpointerdown={pointer.down.clone()}
                     onpointermove={pointer.moved.clone()}
                     onpointerup={pointer.up.clone()}
@@ -278,6 +297,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                     <svg class="pic-guides" aria-hidden="true"><path ref={pointer.guide.clone()} /></svg>
                     <span class="pic-probe" ref={live.probe.clone()} aria-hidden="true"></span>
                 </div>
+                <div>{ for sequence }</div>
                 <ul class="unseen">{ for spoken.map(|line| html! { <li>{ line }</li> }) }</ul>
                 if is_fresh && side == Side::First && !told && is_scene {
                     <button class="pic-play" onclick={play}>

@@ -160,7 +160,6 @@ impl Press {
             return self.hands.act(Deed::Tap(target, None));
         }
         let side = live.borrow().side;
-        live.borrow_mut().step = None;
         host.act(Action::Look(side));
         host.act(Action::Select(Selection::Nothing));
         open.set(None);

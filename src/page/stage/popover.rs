@@ -16,6 +16,7 @@ use quorate::session::{Action, Intent, Session};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
 use quorate::view::names;
+use quorate::view::sequence::{MessageDetails, rules_of};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -64,7 +65,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     html! {
         <Popover place={place.clone()} {title} {lang}>
             <small>{ host.named(&sub) }</small>
-            { host.read(|session| body(session, place, lang)) }
+            { host.read(|session| contents(host, session, place, lang)) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
             { node.and_then(|node| votes(host, node, lang)) }
             { placed }
@@ -74,10 +75,25 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     }
 }
 
-/// The body of a script's message.
-fn body(session: &Session, place: &Place, lang: Lang) -> Option<Html> {
-    let flights = &session.lab(place.side)?.frame().flights;
-    crate::script::body(flights.iter().find(|flight| place.about == Target::Message(flight.name()))?, lang)
+/// The fields of a message, or the rules behind an answer.
+fn contents(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Html> {
+    let run = session.lab(place.side)?.run();
+    if let Target::Answer(event) = place.about {
+        let rules = rules_of(run, event, lang).into_iter().map(|(sentence, source)| {
+            html! { <p class="pic-why">{ explained(&host.named(&sentence), lang) }<small>{ source }</small></p> }
+        });
+        let rules: Vec<Html> = rules.collect();
+        return Some(
+            html! { if rules.is_empty() { <p class="pic-why">{ words::NO_RULE.get(lang) }</p> } else { { for rules } } },
+        );
+    }
+    let Target::Message(name) = place.about else { return None };
+    let MessageDetails { fact, fields, .. } = MessageDetails::of(run, name, lang)?;
+    let fields = fields
+        .into_iter()
+        .map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ host.named(&value) }</dd></div> });
+    let list = || html! { <dl class="pic-fields" aria-label={words::FIELDS.get(lang)}>{ for fields }</dl> };
+    Some(crate::script::body(&fact, lang).unwrap_or_else(list))
 }
 
 /// The contents of a menu.
@@ -113,10 +129,23 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
             (host.name(id), sub, why(Topic::Node(id)), Some(id))
         }
         Target::Message(message) => {
-            let flight = frame.flights.iter().find(|flight| flight.name() == message)?;
-            choices.message(flight);
-            let title = names::message_word(spec, &flight.brief).to_owned();
-            (title, names::message(spec, flight, lang), why(Topic::Message(message)), None)
+            let details = MessageDetails::of(lab.run(), message, lang)?;
+            match frame.flights.iter().find(|flight| flight.name() == message) {
+                Some(flight) => choices.message(flight),
+                None if details.is_lost => {}
+                None => choices.past_message(message, details.sent),
+            }
+            (
+                names::message_word(spec, &details.fact).to_owned(),
+                details.journey,
+                why(Topic::Message(message)),
+                None,
+            )
+        }
+        Target::Answer(event) => {
+            let record = lab.run().trace().event(event).first()?;
+            let (node, at) = (host.name(record.node), crate::words::moment(record.at()));
+            (say(words::ANSWER_OF, lang, &[("node", &node), ("at", &at)]), String::new(), String::new(), None)
         }
         Target::Link(one, other) => {
             choices.link((NodeSet::only(one), &host.name(one)), (NodeSet::only(other), &host.name(other)));

@@ -44,24 +44,30 @@ fn Layer(props: &LayerProps) -> Html {
 pub(super) struct ThingsProps {
     pub(super) things: Vec<Thing>,
     pub(super) chosen: Option<Target>,
+    /// The thing at which Tab stops while none is chosen; by default the first.
+    #[prop_or_default]
+    pub(super) stop: Option<Target>,
     pub(super) on_deed: Callback<Deed>,
 }
 
 #[component]
 pub(super) fn Things(props: &ThingsProps) -> Html {
-    let ThingsProps { things, chosen, on_deed } = props;
+    let ThingsProps { things, chosen, stop, on_deed } = props;
     let are_few = things.iter().filter(|thing| matches!(thing.target, Target::Node(_))).count() <= STOPS_MAX;
-    let first = things
-        .iter()
-        .find(|thing| Some(thing.target) == *chosen)
-        .or(things.first())
-        .map(|thing| thing.target);
+    let find = |target: Option<Target>| things.iter().position(|thing| Some(thing.target) == target);
+    let first = find(*chosen).or(find(*stop)).unwrap_or(0);
     let buttons = things.iter().enumerate().map(|(place, thing)| {
         let is_body = matches!(thing.target, Target::Node(_) | Target::Client(_) | Target::Site(_));
-        let is_stop = thing.target == Target::Wall || is_body && are_few || first == Some(thing.target);
-        html! { <Button key={place} thing={thing.clone()} is_chosen={*chosen == Some(thing.target)} {is_stop} {on_deed} /> }
+        let is_stop = thing.target == Target::Wall || is_body && are_few || first == place;
+        // The things of a sequence diagram shift as it scrolls, and must keep the focus.
+        let key = attribute(&thing.shape, "data-key").unwrap_or_else(|| place.to_string());
+        html! { <Button {key} thing={thing.clone()} is_chosen={*chosen == Some(thing.target)} {is_stop} {on_deed} /> }
     });
     html! { <g>{ for buttons }</g> }
+}
+
+fn attribute(shape: &Shape, name: &str) -> Option<String> {
+    shape.attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value.clone())
 }
 
 #[derive(PartialEq, Properties)]
@@ -104,18 +110,17 @@ fn Button(props: &ButtonProps) -> Html {
         event.stop_propagation();
         Deed::Tap(target, None)
     });
-    let attribute =
-        |name: &str| shape.attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value.clone());
+    let is_toggle = matches!(target, Target::Node(_) | Target::Round(_) | Target::Step(_));
     html! {
         <g
             class={classes!(shape.class.to_string(), is_chosen.then_some("chosen"))}
-            transform={attribute("transform")}
-            data-tie={attribute("data-tie")}
+            transform={attribute(shape, "transform")}
+            data-tie={attribute(shape, "data-tie")}
             data-node={node.map(|node| node.to_string())}
             role="button"
             tabindex={if *is_stop { "0" } else { "-1" }}
             aria-label={name.clone()}
-            aria-pressed={node.map(|_| is_chosen.to_string())}
+            aria-pressed={is_toggle.then(|| is_chosen.to_string())}
             {onkeydown}
             onclick={tap.clone()}
             oncontextmenu={tap}

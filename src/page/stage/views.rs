@@ -19,33 +19,31 @@ const VIEWS: [(View, Text); 3] = [
     (View::Sequence, words::VIEW_SEQUENCE),
     (View::Quorums, words::VIEW_QUORUMS),
 ];
-const CLOCKS: [(Clocks, Text); 2] =
-    [(Clocks::Lamport, words::CLOCKS_LAMPORT), (Clocks::Vector, words::CLOCKS_VECTOR)];
+const CLOCKS: [(Clocks, Text); 3] = [
+    (Clocks::None, words::CLOCKS_NONE),
+    (Clocks::Lamport, words::CLOCKS_LAMPORT),
+    (Clocks::Vector, words::CLOCKS_VECTOR),
+];
 
 /// The bar. Before a story has begun, it `is_hidden` and only keeps its room.
 pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: bool) -> Html {
     let (view, clocks) = (live.borrow().view, live.borrow().clocks);
-    let pressed = |text: Text, is_on: bool, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ text.get(lang) }</button> }
-    };
-    let options: Vec<AttrValue> = VIEWS.iter().map(|(_, text)| text.get(lang).into()).collect();
-    let chosen = VIEWS.iter().position(|(own, _)| *own == view).unwrap_or(0);
-    let on_pick = {
+    let tabs = VIEWS.map(|(own, text)| {
         let host = host.clone();
-        move |place: usize| host.set_view(VIEWS.get(place).map(|(view, _)| *view))
-    };
+        let onclick = move |_| host.set_view(Some(own));
+        html! { <button type="button" aria-pressed={(own == view).to_string()} {onclick}>{ text.get(lang) }</button> }
+    });
     let (how, controls) = match view {
         View::Sequence => {
-            let kinds = CLOCKS.map(|(own, text)| {
-                let (host, live) = (host.clone(), Rc::clone(live));
-                let onclick = Callback::from(move |_| {
-                    live.borrow_mut().clocks = if own == clocks { Clocks::None } else { own };
-                    host.refresh();
-                });
-                pressed(text, own == clocks, onclick)
-            });
-            let kinds = html! { <div class="pic-views" role="group" aria-label={words::CLOCKS.get(lang)}>{ for kinds }</div> };
-            (Some([words::HOW_SEQUENCE; 2]), kinds)
+            let options: Vec<AttrValue> = CLOCKS.iter().map(|(_, text)| text.get(lang).into()).collect();
+            let chosen = CLOCKS.iter().position(|(own, _)| *own == clocks).unwrap_or(0);
+            let (host, live) = (host.clone(), Rc::clone(live));
+            let on_pick = move |place: usize| {
+                live.borrow_mut().clocks = CLOCKS.get(place).map(|(own, _)| *own).unwrap_or_default();
+                host.refresh();
+            };
+            let kinds = html! { <Picker label={words::CLOCKS.get(lang)} {options} {chosen} {on_pick} /> };
+            (Some([words::HOW_SEQUENCE, words::HOW_SEQUENCE_SHORT]), kinds)
         }
         View::Quorums => {
             let needs = (!live.borrow().has_votes).then(|| thresholds(host, live.borrow().side, lang));
@@ -64,7 +62,7 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
         if !is_hidden {
             <p class="pic-how"><span>{ long }</span><span>{ short }</span></p>
             { controls }
-            <Picker label={words::VIEW.get(lang)} {options} {chosen} {on_pick} />
+            <div class="pic-views" role="group" aria-label={words::VIEW.get(lang)}>{ for tabs }</div>
         }
     }
 }

@@ -136,6 +136,7 @@ super::words! {
     EMBED_NO_POSTER: "The poster image could not be drawn here. You can create one with the CLI.";
     EMBED_MARKDOWN_HELP: "Quorate’s MkDocs plugin adds the poster image. Without the plugin, paste the HTML code into your Markdown instead.";
     PREVIEW: "Preview";
+    EMBED_SINCE: "`since` must be a time in ms, not “{asked}”.";
     EMBED_ODD: "`{name}` must be one of {values}, not “{asked}”.";
     EMBED_AFTER_HASH: "The scenario must come after the `#` in the URL, not after the `?`.";
     EMBED_RESTART: "Start again";

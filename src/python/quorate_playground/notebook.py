@@ -91,7 +91,8 @@ def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str
     """Shows a live run, as the last expression of a cell or through `IPython.display.display`.
 
     `scenario` is a gallery name, a scenario (a mapping or a JSON string), or the path of a `.json` file.
-    `options` are attributes of `<quorate-run>`: `vary`, `label`, `at`, `open`, `controls`, `edits`, `theme` and `lang`.
+    `options` are attributes of `<quorate-run>`: `vary`, `label`, `at`, `open`, `since`, `hide`, `controls`,
+    `edits`, `theme` and `lang`.
 
         show({"version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1]}, open="split")
 

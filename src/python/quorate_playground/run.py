@@ -11,7 +11,7 @@ from xml.etree import ElementTree
 from .command import QuorateError, quorate
 
 #: The attributes of `<quorate-run>` that say how a run is shown.
-OPTIONS = ("at", "controls", "edits", "label", "lang", "load", "open", "theme", "vary")
+OPTIONS = ("at", "controls", "edits", "hide", "label", "lang", "load", "open", "since", "theme", "vary")
 #: An attribute after a fence. A bare value may be a list, which ends before the next name.
 OPTION = re.compile(r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,[^\s,{}=]+(?![^\s,{}]))*))""")
 POSTER_WIDTH_PX = 480
@@ -115,6 +115,9 @@ class Run:
             arguments += ["--vary", vary, "--ground", "none"]
         if not vary or view in ("quorums", "sequence"):
             arguments += POSTER_ARGUMENTS.get(view, [])
+        for name in ("since", "hide"):
+            if (value := self.attributes.get(name)) and view in ("", "sequence"):
+                arguments += [f"--{name}={value}"]
         if at := self.attributes.get("at"):
             arguments += ["--at", at]
         if (theme := self.attributes.get("theme")) in ("light", "dark"):

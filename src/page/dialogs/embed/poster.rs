@@ -44,8 +44,10 @@ fn draw(
     let statement = figure.map(|figure| figure.statement(scenario, run));
     let sentence = statement.as_ref().map_or(&scenario.title, |statement| &statement.sentence).get(lang);
     let svg = match figure.zip(statement.as_ref()) {
-        Some((figure, statement)) => picture.figure(scenario, run, statement.at, figure, sentence),
-        None => picture.poster(scenario, run, None, opening.view),
+        Some((figure, statement)) => {
+            picture.figure(scenario, run, (statement.at, Default::default()), figure, sentence)
+        }
+        None => picture.poster(scenario, run, None, opening.view, Default::default()),
     };
     let alt = if sentence.is_empty() { scenario.spec().name.get(lang) } else { sentence };
     Poster { alt: alt.to_owned(), url: format!("data:image/svg+xml,{}", js_sys::encode_uri_component(&svg)) }

@@ -18,6 +18,7 @@ impl Functions for Hosted {
         change,
         part: crate::stage::choices::part,
         answer,
+        sequence: crate::stage::sequence::sequence,
         pins: crate::timeline::pins::pins,
         outcomes: crate::timeline::outcomes::outcomes,
         changes: crate::changes::table,

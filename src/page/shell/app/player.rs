@@ -82,6 +82,7 @@ const READ_ONLY: Hosted = Hosted {
             session.open(*scenario, at);
         }
     },
+    sequence: |_| Html::default(),
     pins: |_| Html::default(),
     outcomes: crate::timeline::outcomes::outcomes,
     caption: |_, _, _, _| Default::default(),

@@ -11,6 +11,7 @@ use crate::host::mode::Mode;
 use crate::host::sliced::next_true;
 use crate::host::{ByAddress, Host, Page, PanelProps, Theme, links, storage};
 use crate::platform::dom::{self, Listener, Timeout};
+use crate::stage::WantedHeight;
 use crate::words::{self, say, title};
 use js_sys::{JSON, Object, Reflect};
 use quorate::model::{Lang, PropertyKind, Time};
@@ -396,7 +397,7 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
             host.read(|session| {
                 told.tell(&host, session, lang, &update);
                 if !asked.is_figure {
-                    told.want(asked, session.scenario().instances());
+                    told.want(asked, session.scenario().instances(), host.state::<WantedHeight>().0.get());
                 }
             });
         });
@@ -564,8 +565,8 @@ impl Told {
 
     /// Requests a height for the frame. It only grows while the width stays the same, so that the text below
     /// does not jump.
-    fn want(&mut self, asked: Asked, nodes: usize) {
-        let (width, height) = wanted(asked, nodes);
+    fn want(&mut self, asked: Asked, nodes: usize, sequence: i32) {
+        let (width, height) = wanted(asked, nodes, sequence);
         if width != self.size.0 || height > self.size.1 {
             self.size = (width, height);
             want(height);
@@ -591,8 +592,11 @@ const STACKED: i32 = 620;
 /// The most height that a table beside its run asks for. A longer one scrolls, so that the run stays in sight.
 const BESIDE_MAX: i32 = 680;
 
-/// The width of the frame, and the height that the run needs.
-fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
+/// The most height that a sequence diagram asks for. A longer one scrolls.
+const SEQUENCE_MAX: i32 = 900;
+
+/// The width of the frame, and the height that the run needs, given that of its sequence diagram.
+fn wanted(asked: Asked, nodes: usize, sequence: i32) -> (i32, i32) {
     let root = dom::document().and_then(|document| document.document_element());
     let width = root.map_or(0, |root| root.client_width());
     let caption = if width < 560 { 120 } else { 70 };
@@ -601,7 +605,10 @@ fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
     let lanes = 78 + 26 * nodes.min(12) as i32;
     let transport = if asked.controls == Controls::None { 0 } else { 46 };
     let run = match (asked.view, asked.mode) {
-        (Some(View::Stage | View::Sequence | View::Quorums), _) => caption + stage + transport,
+        (Some(View::Sequence), _) => {
+            caption + stage.max(sequence.min(SEQUENCE_MAX) + own(".pic-bar") + 12) + transport
+        }
+        (Some(View::Stage | View::Quorums), _) => caption + stage + transport,
         (Some(View::Lanes), _) => lanes + transport,
         (Some(View::Split), _) => caption + stage + lanes + transport,
         // As in `script.css`, the code is below the run in a narrow frame.

@@ -4,7 +4,7 @@ mod around;
 mod step;
 
 use crate::host::Page;
-use crate::host::asked::{Controls, View, query};
+use crate::host::asked::{Controls, View, excerpt, query};
 use crate::host::mode::{Mode, field};
 use crate::platform::dom::{self, Listener};
 use crate::shell::app::{App, Begun, first_lang, loading};
@@ -14,6 +14,7 @@ use around::Refused;
 pub(crate) use around::{Around, open_whole};
 use quorate::model::Lang;
 use quorate::scenario::EDITABLE;
+use quorate::view::sequence::unknown_kind;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -86,6 +87,9 @@ fn mistyped(lang: Lang) -> Option<String> {
     if let Err(name) = edits() {
         return Some(odd("edits", &[["all", "none"].as_slice(), EDITABLE].concat(), &name));
     }
+    if let Some(asked) = query.get("since").filter(|_| excerpt().since.is_none()) {
+        return Some(say(words::EMBED_SINCE, lang, &[("asked", &asked)]));
+    }
     let views = View::ALL.map(View::name);
     let known: [(&str, Option<String>, &[&str]); 6] = [
         (
@@ -125,6 +129,7 @@ async fn named(page: &Page) -> Result<Begun, String> {
     let lang = first_lang(page.asked());
     mistyped(lang).map_or(Ok(()), Err)?;
     let opened = loading::open(page.asked(), lang).await?;
+    unknown_kind(opened.session.scenario().spec(), excerpt().hide, lang).map_or(Ok(()), Err)?;
     if !page.asked().is_figure {
         return Ok(restricted(page, opened));
     }

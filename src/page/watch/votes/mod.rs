@@ -44,7 +44,12 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
     let (scenario, origin, count, has_goal, promotes) = host.read(|session| {
         let lab = session.focused();
         let view = session.headlined().map(|changed| changed.view).or(host.view()).unwrap_or_default();
-        let count = Count::of(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
+        let mut count = Count::of(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
+        if let Some((voters, hue)) = host.state::<crate::stage::ChosenRound>().0.get() {
+            // Crashes and partitions are those of the present, and not of the round.
+            count = Count::default();
+            count.quorums.push((lab.run().rule().identities(voters), hue));
+        }
         let has_goal = session.goal().is_some() && session.may_edit("thresholds");
         (Rc::clone(lab.scenario()), Rc::clone(session.origin()), count, has_goal, lab.layout().promotes)
     });

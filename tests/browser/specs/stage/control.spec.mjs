@@ -126,11 +126,11 @@ test("no panel but the trace calls a named node by its id", { tag: "@full" }, as
 
 test("the quorums are tried by tapping, and the sequence diagram has clocks", { tag: "@full" }, async ({ page }) => {
   const before = await show(page, "watch");
-  await page.getByRole("combobox", { name: "View" }).selectOption("Quorums");
+  await button(page, "Quorums").click();
   for (const name of ["S1", "S2", "S3"]) await node(page, name).click();
   await expect(page.locator(".pic-nodes")).toContainText("no quorum to");
   await expectTrace(page, before);
-  await page.getByRole("combobox", { name: "View" }).selectOption("Sequence");
-  await button(page, "Vector clocks").click();
-  await expect(page.locator(".pic-nodes")).toContainText(/\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+/);
+  await button(page, "Sequence").click();
+  await page.getByRole("combobox", { name: "Logical clocks" }).selectOption("Vector clocks");
+  await expect(page.getByRole("group", { name: /^Sequence diagram/ })).toContainText(/\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+/);
 });
