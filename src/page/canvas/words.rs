@@ -6,7 +6,7 @@ crate::words::words! {
     HOW_SHORT: "Swipe to partition";
     HOW_QUORUMS: "These are example quorums, not from this run. Tap a node to take it down.";
     HOW_QUORUMS_SHORT: "Examples only. Tap a node to crash it.";
-    HOW_SEQUENCE: "Tap a round, a message or an answer. Drag a crash along its lane.";
+    HOW_SEQUENCE: "Tap a round, message or answer, or drag a crash.";
     HOW_SEQUENCE_SHORT: "Tap a message or an answer";
     SEQUENCE: "Sequence diagram. Use the arrow keys to navigate, and Enter to select a round, a message or an answer.";
     ROUNDS: "Rounds";

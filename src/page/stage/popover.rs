@@ -77,7 +77,8 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
 
 /// The fields of a message, or the rules behind an answer.
 fn contents(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Html> {
-    let run = session.lab(place.side)?.run();
+    let lab = session.lab(place.side)?;
+    let run = lab.run();
     if let Target::Answer(event) = place.about {
         let rules = rules_of(run, event, lang).into_iter().map(|(sentence, source)| {
             html! { <p class="pic-why">{ explained(&host.named(&sentence), lang) }<small>{ source }</small></p> }
@@ -88,11 +89,12 @@ fn contents(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option
         );
     }
     let Target::Message(name) = place.about else { return None };
-    let MessageDetails { fact, fields, .. } = MessageDetails::of(run, name, lang)?;
+    let MessageDetails { fact, fields, label, .. } = MessageDetails::of(run, lab.layout(), name, lang)?;
     let fields = fields
         .into_iter()
         .map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ host.named(&value) }</dd></div> });
     let list = || html! { <dl class="pic-fields" aria-label={words::FIELDS.get(lang)}>{ for fields }</dl> };
+    let list = || html! { <><p class="pic-why">{ label }</p>{ list() }</> };
     Some(crate::script::body(&fact, lang).unwrap_or_else(list))
 }
 
@@ -129,7 +131,7 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
             (host.name(id), sub, why(Topic::Node(id)), Some(id))
         }
         Target::Message(message) => {
-            let details = MessageDetails::of(lab.run(), message, lang)?;
+            let details = MessageDetails::of(lab.run(), lab.layout(), message, lang)?;
             match frame.flights.iter().find(|flight| flight.name() == message) {
                 Some(flight) => choices.message(flight),
                 None if details.is_lost => {}

@@ -6,8 +6,9 @@ pub(crate) const ROUNDS: RoundTable = RoundTable {
     kinds: &[],
     notes: &[
         (&["Hold"], text!("holds the lock for {left} ms")),
-        (&["TooLate", "LoseLease", "LeaseOver"], text!("sees its lease expire")),
+        (&["TooLate", "LoseLease"], text!("sees its lease expire")),
         (&["WriteLate"], text!("unaware that its lease has expired")),
+        (&["Let"], text!("accepts token {token}")),
         (&["RefuseToken"], text!("has seen token {highest}")),
         (&["LetOld"], text!("accepts stale token {token}")),
         (&["Fenced"], text!("fenced off")),

@@ -67,7 +67,7 @@ pub(crate) const ROUNDS: RoundTable = RoundTable {
         (&["RefuseGap", "RefuseMismatch"], text!("lacks {@prev_index}")),
         (&["Truncate", "LoseCommitted"], text!("overwrites {~index}")),
         (&["HoldBack"], text!("cannot commit {@index} yet")),
-        (&["CommitOldTerm"], text!("commits {@index} of term {entry_term}")),
+        (&["CommitOldTerm"], text!("unsafe: commits {@index} of old term {entry_term}")),
         (&["ServeRead"], text!("still the leader")),
     ],
 };

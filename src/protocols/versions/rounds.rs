@@ -32,6 +32,7 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
         (&["Overrule"], text!("discards a version")),
         (&["Keep", "Replace"], text!("stores {value}")),
         (&["TellVersions"], text!("has {count} versions")),
+        (&["ReadOne"], text!("{value} is newest")),
         (&["Repair"], text!("repairs {keeper}")),
         (&["GiveUp"], text!("gives up")),
     ],

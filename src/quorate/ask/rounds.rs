@@ -1,5 +1,6 @@
 //! The rounds of a run as JSON objects.
 
+use crate::model::Fact;
 use crate::model::rounds::Needs;
 use crate::rounds::{Round, Rounds};
 use crate::sim::Cluster;
@@ -53,13 +54,25 @@ pub(crate) fn lines(run: &dyn Cluster) -> impl Iterator<Item = String> {
 fn line(rounds: &Rounds, round: &Round, run: &dyn Cluster) -> Line {
     let (spec, tally, answers) = (run.spec(), round.tally(), rounds.answers(round, run));
     let time = |record: usize| run.trace().records()[record].at().as_ms();
-    let word = round.request.and_then(|request| spec.messages.get(usize::from(request.code)));
+    let messages = round.messages.iter().map(|message| &rounds.messages[*message]);
+    let mut counted =
+        messages.filter(|message| message.is_counted && tally.is_some_and(|tally| tally.node == message.to));
+    // Broadcast votes may be for different values, so the line describes one that its receiver has counted.
+    let is_alike = |fact: &Fact| {
+        round.request.is_some_and(|first| spec.message_kind(first.code) == spec.message_kind(fact.code))
+    };
+    let vote = counted
+        .next_back()
+        .map(|message| message.fact)
+        .filter(|fact| round.has_broadcast_votes() && is_alike(fact));
+    let request = vote.or(round.request);
+    let word = request.and_then(|request| spec.messages.get(usize::from(request.code)));
     let phase = round.kind.and_then(|kind| match kind.needs {
         Needs::Quorum(phase) | Needs::Owners(phase) => spec.phases.get(phase),
         Needs::Nothing | Needs::Everyone | Needs::Component | Needs::WritePath => None,
     });
     let is_open = tally.is_some_and(|tally| tally.end.is_none());
-    let is_shared = round.is_all_to_all() && round.kind.is_some_and(|kind| kind.grants.is_empty());
+    let is_shared = round.has_broadcast_votes();
     Line {
         at: time(round.start),
         until: if is_open { run.computed().as_ms() } else { time(rounds.last_record(round)) },
@@ -72,7 +85,7 @@ fn line(rounds: &Rounds, round: &Round, run: &dyn Cluster) -> Line {
         total: tally.map(|tally| tally.count.total),
         phase: phase.map(|phase| phase.id),
         args: word
-            .zip(round.request)
+            .zip(request)
             .map_or(json!({}), |(word, fact)| super::event::args(word.args, &fact, Default::default())),
         index: round.index,
         receiver: tally.filter(|_| round.is_all_to_all()).map(|tally| tally.node.to_string()),

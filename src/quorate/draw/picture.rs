@@ -82,7 +82,8 @@ impl Picture {
 
     /// The view that the story chooses at a moment.
     pub(super) fn staged_view(&self, seen: &Seen) -> View {
-        let beat = self.stop(seen).and_then(|stop| stop.said.beat());
+        let stop = seen.stop.filter(|stop| self.is_told() && stop.at == seen.frame.at);
+        let beat = stop.and_then(|stop| stop.said.beat());
         beat.and_then(|beat| seen.scenario.staging(beat)).map_or(View::Scene, |staging| staging.view)
     }
 

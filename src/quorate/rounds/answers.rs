@@ -58,7 +58,7 @@ impl Rounds {
         let end = self.last_record(round);
         let mut answers: Vec<Option<(Answer, bool)>> = vec![None; self.crashes.len()];
         let mut asked_at = vec![round.start; self.crashes.len()];
-        let is_vote = round.is_all_to_all() && round.kind.is_some_and(|kind| kind.grants.is_empty());
+        let is_vote = round.has_broadcast_votes();
         let receiver = tally.map(|tally| tally.node).or(round.asker());
         for message in round.messages.iter().map(|message| &self.messages[*message]) {
             let is_reply = is_vote || message.part != Part::Request;
@@ -69,7 +69,13 @@ impl Rounds {
             let says_no = || is_vote && spec.messages[usize::from(message.fact.code)].tone == Tone::No;
             let answer = match (message.loss(trace), message.end) {
                 (Some(loss), _) => Answer::of_loss(loss),
-                (None, None) => Answer::Waiting,
+                (None, None) => {
+                    // A reply in flight arrives even if its sender has crashed since.
+                    if is_reply {
+                        asked_at[voter.index()] = usize::MAX;
+                    }
+                    Answer::Waiting
+                }
                 _ if message.part == Part::Refusal || says_no() => Answer::No,
                 _ if tally.is_none() => Answer::Yes,
                 (None, Some(arrival)) if is_reply && arrival > end && acknowledges(message, round, run) => {

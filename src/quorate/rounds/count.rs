@@ -25,6 +25,12 @@ pub struct Count {
 }
 
 impl Count {
+    /// The votes of a voter.
+    #[must_use]
+    pub fn weight_of(&self, node: NodeId) -> u32 {
+        self.weights.as_ref().map_or(1, |rule| rule.weight_of(node).0)
+    }
+
     /// The count if each voter has one vote.
     fn by_heads(yes: NodeSet, voters: NodeSet, needed: u32) -> Self {
         let (yes, total) = (yes.and(voters), needed.max(voters.len() as u32));
@@ -67,12 +73,21 @@ impl Reader<'_> {
         else {
             return;
         };
-        let rule = self.nodes[node.index()]
-            .path
-            .map_or(self.run.rule(), |place| &self.run.write_paths()[place].rule);
+        // A node does not count again when the weights change, so a round that it has not won keeps the earlier ones.
+        let path =
+            if result == RoundResult::Won { self.nodes[node.index()].path } else { own.tallies[place].path };
+        let rule = path.map_or(self.run.rule(), |place| &self.run.write_paths()[place].rule);
         let by_value = own.tallies[place].by_value.iter().map(|(_, voters)| *voters);
         let yes = by_value.max_by_key(|voters| rule.weight(*voters)).unwrap_or_default();
         let mut count = self.count(round, node, kind, rule, yes, result);
+        if kind.counts_itself
+            && kind.reports.is_none()
+            && result == RoundResult::Won
+            && count.votes < count.needed
+        {
+            // The node has counted its own vote, although that still waits for the disk.
+            count = self.count(round, node, kind, rule, yes.or(NodeSet::only(node)), result);
+        }
         let reported = |name| Facts::of_rule(self.spec, self.trace.records()[end?].rule()?).get(name);
         if let Some(votes) = kind.reports.and_then(reported).filter(|_| result == RoundResult::Won) {
             // The node's own vote is not sent if it leads, and is sent later if its disk is slow.
@@ -129,7 +144,9 @@ impl Reader<'_> {
             }
             Needs::Everyone | Needs::Component => {
                 let voters = yes.or(asked().map(|(_, message)| message.to).collect());
-                Count::by_heads(yes, voters, voters.len() as u32)
+                // A twin and its original have one vote.
+                let voters = rule.identities(voters);
+                Count { yes, ..Count::by_heads(rule.identities(yes), voters, voters.len() as u32) }
             }
             Needs::WritePath => {
                 // A write is acknowledged in the step that removes the last missing replica from the path.

@@ -235,7 +235,7 @@ impl Reader<'_> {
                 fits && self.vocabulary.asks(own.fact, kind)
             };
             let (kind, _) = self.vocabulary.parts(reply).iter().find(answers)?;
-            let is_repeated = own.from == to && self.answered.contains(&request);
+            let is_repeated = own.from == to && !kind.is_all_to_all && self.answered.contains(&request);
             // A reply to several requests is due when the last one arrives.
             let is_joint = kind.is_all_to_all || kind.requests.len() > 1 && kind.grants.len() == 1;
             let age = if is_joint { usize::MAX - request } else { request };

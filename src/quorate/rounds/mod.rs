@@ -85,6 +85,8 @@ pub struct Tally {
     pub count: Count,
     /// The voters for each value. Only Byzantine nodes cause more than one.
     by_value: Vec<(u32, NodeSet)>,
+    /// The entry in [`Cluster::write_paths`] with the rule by which the node last counted.
+    path: Option<usize>,
 }
 
 /// How a round has ended.
@@ -171,6 +173,12 @@ impl Round {
     #[must_use]
     pub fn is_all_to_all(&self) -> bool {
         self.kind.is_some_and(|kind| kind.is_all_to_all)
+    }
+
+    /// Whether every node sends its vote to every other, and nobody replies.
+    #[must_use]
+    pub fn has_broadcast_votes(&self) -> bool {
+        self.kind.is_some_and(|kind| kind.is_all_to_all && kind.grants.is_empty())
     }
 
     /// The tally that describes the round: the first to be won, or else the one that came closest.

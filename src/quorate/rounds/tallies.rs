@@ -42,6 +42,10 @@ impl Reader<'_> {
                 }
                 Act::Counts if kind.log.is_some() => self.count_entries(kind, node, facts),
                 Act::Counts => {
+                    // A heartbeat may carry the vote.
+                    if kind.reports.is_none() {
+                        self.reveal_trigger();
+                    }
                     self.target(kind, node, facts, place)
                         .into_iter()
                         .for_each(|round| self.count_trigger(round, node));
@@ -85,11 +89,11 @@ impl Reader<'_> {
 
     /// The tally of a node in a round, which begins now if there is none. `None` if the round counts nothing.
     fn tally(&mut self, round: usize, node: NodeId) -> Option<&mut Tally> {
-        let own = &mut self.out.rounds[round];
+        let (own, path) = (&mut self.out.rounds[round], self.nodes[node.index()].path);
         own.kind.filter(|kind| kind.needs != Needs::Nothing)?;
         let place = own.tallies.iter().position(|tally| tally.node == node).unwrap_or_else(|| {
             let (result, count) = (RoundResult::Open, Count::default());
-            own.tallies.push(Tally { node, result, end: None, count, by_value: Vec::new() });
+            own.tallies.push(Tally { node, result, end: None, count, by_value: Vec::new(), path });
             self.nodes[node.index()].open.push_back(round);
             own.tallies.len() - 1
         });
@@ -118,12 +122,11 @@ impl Reader<'_> {
         let fits =
             |round: &usize| self.is_of(*round, kind) && agree(self.out.rounds[*round].subject, subject);
         let caused_by = trigger.and_then(|trigger| self.out.messages[trigger].round).filter(fits);
-        // A node that asks again after a timeout or a restart also counts the replies to its earlier request.
-        let is_current =
-            |round: &usize| kind.is_all_to_all || self.result(*round, node) != Some(RoundResult::Abandoned);
-        if let Some(round) = caused_by.filter(is_current) {
-            return Some(round);
-        }
+        // A node that asks again after a timeout or a restart also counts the replies to its earlier request,
+        // and a twin counts those to its original.
+        let is_current = |round: &usize| {
+            kind.is_all_to_all || self.result(*round, node).is_some_and(|own| own != RoundResult::Abandoned)
+        };
         let is_declared = |trigger: &usize| {
             self.vocabulary
                 .parts(self.out.messages[*trigger].fact)
@@ -131,6 +134,12 @@ impl Reader<'_> {
                 .any(|(own, _)| std::ptr::eq(*own, kind))
         };
         let carried = trigger.filter(is_declared).map(|trigger| self.facts(trigger).subject(kind));
+        // A node that is only told the outcome has counted nothing.
+        if kind.is_all_to_all && !kind.grants.is_empty() && carried.is_none() {
+            return None;
+        } else if let Some(round) = caused_by.filter(is_current) {
+            return Some(round);
+        }
         if !kind.is_all_to_all {
             let mut open = self.nodes[node.index()].open.iter().copied().filter(fits);
             return open
@@ -168,22 +177,55 @@ impl Reader<'_> {
                 .messages
                 .get(usize::from(message.fact.code))
                 .is_some_and(|word| word.tone == Tone::No);
-            let rule = self.trace.records()[self.records.clone()].iter().find_map(|record| record.rule());
-            // A message of another kind is a vote only if the first rule of its event counts it.
-            let is_vote = message.round == Some(round)
-                || !is_own_kind
-                    && rule.is_some_and(|rule| self.is_counting(Facts::of_rule(self.spec, rule), kind));
+            let mut rules =
+                self.trace.records()[self.records.clone()].iter().filter_map(|record| record.rule());
+            let counts = |rule: &Fact| self.is_counting(Facts::of_rule(self.spec, *rule), kind);
+            let rule = if kind.reports.is_some() { rules.next() } else { rules.find(counts) };
+            // A message of another kind is a vote only if a rule counts it. Where the rules report their votes, that must be
+            // the first rule of the event, because later ones count the node's own.
+            let is_vote = message.round == Some(round) || !is_own_kind && rule.as_ref().is_some_and(counts);
             (is_vote && !is_nil).then(|| self.facts(trigger).value().unwrap_or(0))
         } else {
-            (message.part == Part::Grant && is_own_kind).then_some(0)
+            // A flaw may make a node count a refusal.
+            let mut rules =
+                self.trace.records()[self.records.clone()].iter().filter_map(|record| record.rule());
+            let is_counted = rules.any(|rule| self.is_counting(Facts::of_rule(self.spec, rule), kind));
+            let is_grant = |(own, part): &(&RoundKind, Part)| {
+                std::ptr::eq(*own, kind) && (*part == Part::Grant || *part == Part::Refusal && is_counted)
+            };
+            self.vocabulary.parts(message.fact).iter().any(is_grant).then_some(0)
         };
+        let value = value.filter(|_| !self.stays_refused(round, node, message.from));
+        let path = self.nodes[node.index()].path;
         let Some(tally) = self.tally(round, node) else { return };
-        if let Some(value) = value.filter(|_| tally.end.is_none()) {
+        // A node that takes over a round keeps the replies to it, although it has given it up.
+        let is_kept = kind.is_all_to_all && !kind.grants.is_empty() && tally.result != RoundResult::Won;
+        if let Some(value) = value.filter(|_| tally.end.is_none() || is_kept) {
+            tally.path = path;
             if tally.add(message.from, value) {
-                self.out.messages[trigger].is_counted = true;
+                let own = &mut self.out.messages[trigger];
+                own.is_counted = true;
+                own.part = if own.part == Part::Refusal { Part::Grant } else { own.part };
             }
             self.join(trigger, round);
         }
+    }
+
+    /// Whether a node ignores the vote of a voter that has refused before: the weight that it reports has not grown.
+    fn stays_refused(&self, round: usize, node: NodeId, voter: NodeId) -> bool {
+        let (own, records) = (&self.out.rounds[round], &self.trace.records()[self.records.clone()]);
+        let reported =
+            records.iter().find_map(|record| Facts::of_rule(self.spec, record.rule()?).get("weight"));
+        let known = own
+            .tallies
+            .iter()
+            .find(|tally| tally.node == node)
+            .map(|tally| self.run.rule().weight(tally.voters()).0);
+        let is_refusal = |id: &usize| {
+            let message = &self.out.messages[*id];
+            (message.from, message.part) == (voter, Part::Refusal) && message.end.is_some()
+        };
+        reported.is_some() && reported == known && own.messages.iter().any(is_refusal)
     }
 
     /// Counts an acknowledgement for all open rounds up to its index.
@@ -201,9 +243,10 @@ impl Reader<'_> {
         let open = self.nodes[node.index()].open.iter().copied().filter(|round| self.is_of(*round, kind));
         let mut last = None;
         for round in open.take_while(is_covered).collect::<Vec<_>>() {
-            if self.tally(round, node).is_some_and(|tally| tally.add(voter, 0)) {
-                last = Some(round);
-            }
+            let path = self.nodes[node.index()].path;
+            let Some(tally) = self.tally(round, node) else { continue };
+            tally.path = path;
+            last = if tally.add(voter, 0) { Some(round) } else { last };
         }
         if let Some((round, trigger)) = last.and_then(|round| Some((round, self.reveal_trigger()?))) {
             let message = &mut self.out.messages[trigger];

@@ -593,7 +593,7 @@ const STACKED: i32 = 620;
 const BESIDE_MAX: i32 = 680;
 
 /// The most height that a sequence diagram asks for. A longer one scrolls.
-const SEQUENCE_MAX: i32 = 900;
+const SEQUENCE_MAX: i32 = 1_100;
 
 /// The width of the frame, and the height that the run needs, given that of its sequence diagram.
 fn wanted(asked: Asked, nodes: usize, sequence: i32) -> (i32, i32) {

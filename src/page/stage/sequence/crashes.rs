@@ -6,7 +6,7 @@ use crate::stage::live::lab;
 use crate::words::say;
 use quorate::draw::{CrashPosition, round};
 use quorate::scenario::Parameter;
-use quorate::session::Action;
+use quorate::session::{Action, Side};
 use quorate::sim::FaultKind;
 use web_sys::Element;
 use yew::prelude::*;
@@ -34,6 +34,10 @@ pub(super) struct CrashProps {
 }
 
 impl CrashProps {
+    fn id(&self) -> String {
+        format!("sq-crash-{}-{}", u8::from(self.hands.0.props.borrow().side == Side::Second), self.fault)
+    }
+
     fn positions(&self) -> Vec<CrashPosition> {
         let (strip, props) = (self.hands.0.strip.borrow(), self.hands.0.props.borrow());
         props
@@ -108,6 +112,8 @@ pub(super) fn Crash(props: &CrashProps) -> Html {
                 "End" => last,
                 _ => return,
             });
+            // The slider is drawn anew if the change alters the layout of the page.
+            crate::platform::dom::focus_soon(props.id());
             event.prevent_default();
             event.stop_propagation();
         }
@@ -128,6 +134,7 @@ pub(super) fn Crash(props: &CrashProps) -> Html {
         <g>
             <g>{ for dots }</g>
             <rect
+                id={props.id()}
                 class="sq-crash"
                 x={round(left - REACH)}
                 y={round(top - REACH)}
@@ -148,7 +155,7 @@ pub(super) fn Crash(props: &CrashProps) -> Html {
                 {onpointercancel}
                 {onkeydown}
             />
-            { label }
+            <g>{ for label }</g>
         </g>
     }
 }

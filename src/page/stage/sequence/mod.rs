@@ -142,9 +142,9 @@ fn Sequence(props: &SequenceProps) -> Html {
         let mut strip = strip.borrow_mut();
         strip.follow(session, props);
         let (sight, selection) = (props.sight(session), session.selection());
-        let stays = |about: &Target| match *about {
-            Target::Message(name) => selection == Selection::Message(name),
-            about => strip.chosen == Some(about),
+        let stays = |about: &Target| {
+            strip.chosen == Some(*about)
+                || matches!(selection, Selection::Message(name) if *about == Target::Message(name))
         };
         let area =
             open.as_ref().map(|open| open.about).filter(stays).and_then(|about| strip.area(&sight, about));

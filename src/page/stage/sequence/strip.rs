@@ -133,16 +133,21 @@ impl Strip {
         let is_other_run = known.is_none_or(|known| known.scenario != inputs.scenario);
         self.chosen = self.chosen.filter(|_| !is_other_run);
         sight.chosen = self.chosen;
-        if known
-            .is_none_or(|known| *known != inputs && (!self.is_resting(session) || known.start != self.start))
+        if is_other_run
+            || known.is_some_and(|known| {
+                *known != inputs && (!self.is_resting(session) || known.start != self.start)
+            })
         {
             let (began, is_resized) =
                 (dom::now_ms(), known.is_none_or(|known| known.size.0 != inputs.size.0));
-            let sequence =
-                if props.wraps { Sequence::growing(&sight) } else { Sequence::scrolling(&sight, self.start) };
-            if props.wraps && (is_resized || is_other_run) {
-                self.first_height = (sequence.size().1 + sequence.key_height()).ceil() as i32;
+            let height = |whole: &Sequence| whole.size().1 + whole.key_height();
+            let whole = props.wraps.then(|| Sequence::growing(&sight));
+            if let Some(whole) = whole.as_ref().filter(|_| is_resized || is_other_run) {
+                self.first_height = height(whole).ceil() as i32;
             }
+            // A frame that is too low for the whole exchange scrolls like the page.
+            let whole = whole.filter(|whole| height(whole) <= sight.size.1);
+            let sequence = whole.unwrap_or_else(|| Sequence::scrolling(&sight, self.start));
             if let Some((record, offset)) = self.anchor.take() {
                 self.position = sequence.position_of(record).map_or(0.0, |position| position - offset);
             }

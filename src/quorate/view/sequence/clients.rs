@@ -123,7 +123,7 @@ impl Builder<'_> {
 
     /// The step from which a reply leaves a node.
     fn replying_step(&mut self, place: usize, lane: usize) -> usize {
-        let is_up = |last: &usize| !self.out.steps[*last].mark.as_ref().is_some_and(|mark| mark.event == 0);
+        let is_up = |last: &usize| self.out.steps[*last].mark.as_ref().is_none_or(|mark| mark.event != 0);
         let last = self.last[lane].filter(is_up);
         last.unwrap_or_else(|| self.push(lane, place, Order::Lane))
     }
@@ -137,11 +137,14 @@ impl Builder<'_> {
         let is_wrong = operation
             .is_some_and(|own| run.violations().iter().any(|violation| is_wrong_answer(own, violation)));
         let colour = if outcome.is_yes() && !is_wrong { Colour::Good } else { Colour::Bad };
-        let text = match outcome {
-            Outcome::Done => said!(lang, "ok"),
-            Outcome::Unknown => said!(lang, "outcome unknown"),
-            _ if outcome.found().is_some() => said!(lang, "got {value}", value = self.words.answer(outcome)),
-            _ => self.words.answer(outcome),
+        let text = if outcome == Outcome::Done {
+            said!(lang, "ok")
+        } else if outcome == Outcome::Unknown {
+            said!(lang, "outcome unknown")
+        } else if outcome.found().is_some() {
+            said!(lang, "got {value}", value = self.words.answer(outcome))
+        } else {
+            self.words.answer(outcome)
         };
         let Some(client) = self.lanes.of_client(request.client) else {
             // A proposer's own note says what was chosen.

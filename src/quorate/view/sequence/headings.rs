@@ -103,7 +103,7 @@ impl Builder<'_> {
 
 fn bar(tally: &Tally) -> HeadingTally {
     let count = &tally.count;
-    let weight = |node: NodeId| count.weights.as_ref().map_or(1, |rule| rule.weight_of(node).0);
+    let weight = |node| count.weight_of(node);
     let voters = count.voters.and(count.yes).iter().chain(count.voters.minus(count.yes).iter());
     let mut shares: Vec<u32> = voters.map(weight).collect();
     // The asker may report votes that cannot be told apart.

@@ -18,9 +18,7 @@ impl<'a> Builder<'a> {
 
     /// Whether a message is a vote that every node sends to every other.
     fn is_vote(&self, message: &Message) -> bool {
-        self.round(message)
-            .and_then(|round| round.kind)
-            .is_some_and(|kind| kind.is_all_to_all && kind.grants.is_empty())
+        self.round(message).is_some_and(Round::has_broadcast_votes)
     }
 
     fn is_nil(&self, message: &Message) -> bool {
@@ -60,7 +58,7 @@ impl<'a> Builder<'a> {
             // Outside rounds, the messages of a tenth of a second are alike.
             let period = || {
                 1 << 31
-                    | self.trace.records()[message.sent].at().0 / 100_000 << 8
+                    | (self.trace.records()[message.sent].at().0 / 100_000) << 8
                     | u64::from(message.fact.code)
             };
             let subject = message.round.map_or_else(period, |round| round as u64);
@@ -212,7 +210,9 @@ impl<'a> Builder<'a> {
         let (kind, text) = match answer {
             Answer::Down => (MarkKind::Down, String::new()),
             Answer::Cut => (MarkKind::Stopped(is_from_before), said!(lang, "link cut")),
-            _ => (MarkKind::Stopped(is_from_before), said!(lang, "lost")),
+            Answer::Lost | Answer::Yes | Answer::Late | Answer::No | Answer::Waiting => {
+                (MarkKind::Stopped(is_from_before), said!(lang, "lost"))
+            }
         };
         let side = u64::from(is_from_before && answer != Answer::Down);
         let key = round.map(|round| (round as u64) << 16 | (lane as u64) << 8 | (answer as u64) << 1 | side);
@@ -272,7 +272,7 @@ impl<'a> Builder<'a> {
     pub(super) fn on_result(&mut self, place: usize, round: usize, node: NodeId, result: RoundResult) {
         let (own, arrows) = (&self.all.rounds[round], self.waiting.remove(&place).unwrap_or_default());
         let (Some(lane), Some(heading)) = (self.lanes.of_node(node), self.headings[round]) else { return };
-        let is_voted = own.kind.is_some_and(|kind| kind.is_all_to_all && kind.grants.is_empty());
+        let is_voted = own.has_broadcast_votes();
         let key = 1 << 63 | (round as u64) << 16 | (lane as u64) << 8 | result as u64;
         let is_after = |step: &&usize| arrows.iter().all(|arrow| self.out.arrows[*arrow].from < **step);
         let event = self.trace.event_of(place);

@@ -61,7 +61,9 @@ impl Selection {
             let request = message.request.map(|request| &all.messages[request]);
             message.sent >= start
                 && !is_hidden(message)
-                && request.is_none_or(|request| !is_hidden(request) && request.sent >= start)
+                && request.is_none_or(|request| {
+                    !is_hidden(request) && (request.sent >= start || message.is_counted)
+                })
                 && (message.part != Part::Copy || decides(message))
         };
         let messages: Vec<bool> = all.messages.iter().map(is_drawn).collect();

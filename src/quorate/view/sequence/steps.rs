@@ -438,11 +438,12 @@ impl<'a> Builder<'a> {
         let is_power_cut = fault
             .and_then(|fault| plan.faults.get(fault))
             .is_some_and(|own| plan.manner(own) == Manner::PowerCut);
-        let text = match record.detail() {
-            _ if is_power_cut => said!(lang, "no power"),
-            Detail::Crash { amnesia: true } => said!(lang, "crashed, disk lost"),
-            detail if matches!(detail, Detail::Crash { .. }) => names::CRASHED.get(lang).to_owned(),
-            _ => names::PAUSED.get(lang).to_owned(),
+        let text = if is_power_cut {
+            said!(lang, "no power")
+        } else if let Detail::Crash { amnesia } = record.detail() {
+            if amnesia { said!(lang, "crashed, disk lost") } else { names::CRASHED.get(lang).to_owned() }
+        } else {
+            names::PAUSED.get(lang).to_owned()
         };
         Mark { kind: MarkKind::Fault(fault), note: Note { text, colour: Colour::Bad }, event: 0 }
     }
@@ -459,6 +460,17 @@ impl<'a> Builder<'a> {
     }
 
     fn on_health(&mut self, place: usize, record: &Record) {
+        let holds = |fault: &Fault| {
+            let is_now = fault.from <= record.at() && fault.until.is_none_or(|until| record.at() < until);
+            is_now && fault.kind == FaultKind::Pause { node: record.node }
+        };
+        // A node that restarts during a pause does nothing until that ends.
+        if record.kind == Kind::Boot
+            && self.stopped.contains(record.node)
+            && self.words.run.plan().faults.iter().any(holds)
+        {
+            return;
+        }
         let Some(lane) = self.lanes.of_node(record.node) else { return };
         let is_stopped = |builder: &Self| builder.lanes.all[lane].nodes.minus(builder.stopped).is_empty();
         let (was_stopped, stops) = (is_stopped(self), matches!(record.kind, Kind::Crash | Kind::Pause));

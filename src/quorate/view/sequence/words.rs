@@ -1,6 +1,6 @@
 //! The texts of a sequence diagram, and the details of its messages and answers.
 
-use crate::model::picture::Body;
+use crate::model::picture::{Body, Layout};
 use crate::model::{
     Arg, ArgKind, ClientId, Fact, Index, Lang, NodeId, NodeSet, Op, RequestId, Time, said, shown,
 };
@@ -145,7 +145,25 @@ impl<'a> Texts<'a> {
             return round.index.map(|_| said!(lang, "asynchronous: no votes")).unwrap_or_default();
         };
         let (votes, needed, total) = (tally.count.votes, tally.count.needed, tally.count.total);
+        let is_late = |(_, answer, _): &&(NodeId, Answer, bool)| *answer == Answer::Late;
+        let late = || {
+            self.all
+                .answers(round, self.words.run)
+                .iter()
+                .filter(is_late)
+                .map(|(node, ..)| tally.count.weight_of(*node))
+                .sum::<u32>()
+        };
         match tally.result {
+            RoundResult::Won if round.has_broadcast_votes() => {
+                said!(lang, "needs {needed} of {total} ✓", needed, total)
+            }
+            RoundResult::Refused | RoundResult::Abandoned if late() > 0 => {
+                said!(lang, "{votes} + {late} late, needs {needed} ✗", votes, late = late(), needed)
+            }
+            RoundResult::Refused | RoundResult::Abandoned if votes == 0 => {
+                said!(lang, "0 of {total} ✗", total)
+            }
             RoundResult::Won => said!(lang, "{votes} of {total} ✓", votes, total),
             RoundResult::Open => said!(lang, "{votes} of {total}, needs {needed}", votes, total, needed),
             RoundResult::Refused | RoundResult::Abandoned => {
@@ -182,7 +200,11 @@ impl<'a> Texts<'a> {
                 needed
             )
         }));
-        let answers = self.all.answers(round, words.run);
+        let (unheard, answers): (Vec<_>, Vec<_>) = self
+            .all
+            .answers(round, words.run)
+            .into_iter()
+            .partition(|(_, answer, is_reply)| *answer == Answer::Down && *is_reply);
         for (answer, name) in [
             (Answer::Yes, if round.tally().is_some() { text!("Counted") } else { text!("Received") }),
             (Answer::Late, text!("Too late")),
@@ -198,6 +220,10 @@ impl<'a> Texts<'a> {
             sentences.extend(
                 (!nodes.is_empty()).then(|| format!("{}{colon}{}{stop}", name.get(lang), few(nodes))),
             );
+        }
+        if !unheard.is_empty() {
+            let nodes = few(unheard.iter().map(|(node, ..)| *node).collect());
+            sentences.push(said!(lang, "Replied while the receiver was down: {nodes}.", nodes));
         }
         sentences.join(lang.marks().space)
     }
@@ -300,6 +326,8 @@ pub fn rules_of(run: &dyn Cluster, event: u32, lang: Lang) -> Vec<(String, &'sta
 pub struct MessageDetails {
     /// Its kind and facts.
     pub fact: Fact,
+    /// Its label in the diagram, which also names the entries that it carries.
+    pub label: String,
     /// The time at which it was sent.
     pub sent: Time,
     /// The name and value of each of its fields.
@@ -313,7 +341,7 @@ pub struct MessageDetails {
 impl MessageDetails {
     /// The details of a message that was sent up to the moment on show.
     #[must_use]
-    pub fn of(run: &dyn Cluster, name: MessageName, lang: Lang) -> Option<Self> {
+    pub fn of(run: &dyn Cluster, layout: &Layout, name: MessageName, lang: Lang) -> Option<Self> {
         let (trace, spec) = (run.trace(), run.spec());
         let now = trace.records_until(run.moment().1);
         let sent = trace.last(0..now, &Sieve::of(&[Kind::Send]).at(name.from), &mut |_, record| {
@@ -348,6 +376,7 @@ impl MessageDetails {
         let journey = said!(lang, "{from} sent it to {to} at {at} ms.", from, to, at = ms(record.at()))
             + lang.marks().space
             + &fate;
-        Some(Self { fact, sent: record.at(), fields, journey, is_lost: loss.is_some() })
+        let label = Wording::new(run, layout, lang).message(from, &fact);
+        Some(Self { fact, label, sent: record.at(), fields, journey, is_lost: loss.is_some() })
     }
 }

@@ -138,7 +138,7 @@ impl Sequence {
             while let Some(arrow) = arrows.next_if(|arrow| arrow.from == index) {
                 let sent = arrow
                     .sent
-                    .map(|sent| &sight.run.trace().records()[sent])
+                    .and_then(|sent| sight.run.trace().records().get(sent))
                     .filter(|_| is_seen && messages < MESSAGES_MAX);
                 let Some(((record, fact), name)) =
                     sent.and_then(|sent| Some((sent, sent.sends()?))).zip(self.name_of(sight, arrow))
@@ -204,7 +204,7 @@ impl Sequence {
     #[must_use]
     pub fn votes(&self, round: usize) -> Option<(NodeSet, u8)> {
         let heading = self.diagram.headings.iter().find(|heading| heading.start == round)?;
-        Some((heading.tally.as_ref().map_or(NodeSet::EMPTY, |tally| tally.yes), heading.hue))
+        Some((heading.tally.as_ref()?.yes, heading.hue))
     }
 
     /// The crashes that begin on the strip: the index of each in the plan, and the area of its mark in pixels.
@@ -235,7 +235,12 @@ impl Sequence {
             let arrow = sent.or(steps[step].inbound.last().map(|arrow| &self.diagram.arrows[*arrow]));
             let record = arrow.and_then(|arrow| sight.run.trace().records().get(arrow.sent?));
             let label = record.and_then(|record| Some(words.message(record.node, &record.sends()?)));
-            (sent.is_some(), label.unwrap_or_else(|| said!(sight.lang, "the client's message")))
+            (
+                sent.is_some(),
+                label.unwrap_or_else(|| {
+                    if sent.is_some() { said!(sight.lang, "reply") } else { said!(sight.lang, "request") }
+                }),
+            )
         };
         let mut positions = Vec::new();
         for gap in 0..=own.len() {
@@ -286,7 +291,7 @@ impl Sequence {
     fn last_time(&self, sight: &Sight, step: usize) -> u64 {
         let sent =
             self.diagram.arrows.iter().filter(|arrow| arrow.from == step).filter_map(|arrow| arrow.sent);
-        sent.map(|sent| sight.run.trace().records()[sent].at().0)
+        sent.filter_map(|sent| Some(sight.run.trace().records().get(sent)?.at().0))
             .fold(self.diagram.steps[step].at.0, u64::max)
     }
 }

@@ -43,6 +43,13 @@ impl Key {
             items.extend(is_used.then(|| (Some(kind), words.get(lang).to_owned())));
         }
         let mut say = |sentence: String| items.push((None, sentence));
+        // The page would jump if its key changed while the run plays.
+        if sight.grows && diagram.arrows.iter().any(|arrow| arrow.to.is_none()) {
+            say(said!(lang, "Dashed: in flight."));
+        }
+        if sight.grows && diagram.bands.iter().any(|band| band.hue.is_some()) {
+            say(said!(lang, "Thick lane: leader."));
+        }
         if let Some(at) = omitted {
             say(said!(lang, "Earlier messages (before {ms} ms) are not shown.", ms = at.as_ms().floor()));
         }
@@ -70,7 +77,7 @@ impl Key {
                 say(said!(lang, "Vector clocks, in lane order (heartbeats not counted)."))
             }
             Clocks::Lamport | Clocks::Vector => {
-                say(said!(lang, "The run is too large to show logical clocks."))
+                say(said!(lang, "Logical clocks need a short run, shown from its start."))
             }
         }
         let (mut x, mut y) = (8.0, HEIGHT_MIN / 2.0);

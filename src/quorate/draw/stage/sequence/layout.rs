@@ -186,7 +186,7 @@ impl<'a> Placer<'a> {
         }
         let is_flying = self.diagram.arrows.iter().any(|arrow| arrow.to.is_none());
         let now = self.furthest + if is_flying { self.hop * 0.8 } else { 10.0 };
-        let end = self.skyline.iter().copied().fold(now, f64::max) + 6.0;
+        let end = self.skyline.iter().copied().fold(now, f64::max) + 10.0;
         let limit = if frame.wraps { frame.row_start(self.row.0 + 1) - 0.5 } else { f64::MAX };
         Layout { places: self.places, now: now.min(limit), end: end.min(limit), rows: self.row.0 + 1 }
     }
@@ -195,18 +195,23 @@ impl<'a> Placer<'a> {
     fn break_before(&self, index: usize) -> usize {
         let (steps, start) = (&self.diagram.steps, self.frame.row_start(self.row.0));
         let cost = |first: &usize| {
-            let ends_here = steps[*first].mark.is_none() && steps[*first].sends;
+            let ends_here = steps[*first].mark.is_none()
+                && steps[*first].sends
+                && steps[*first]
+                    .inbound
+                    .iter()
+                    .all(|arrow| self.diagram.arrows[*arrow].style != ArrowStyle::Client);
             let crosses = |arrow: &&Arrow| {
                 arrow.from < *first && arrow.to.is_some_and(|to| to > *first || to == *first && !ends_here)
             };
             let unused =
                 self.places.get(*first).map_or(0.0, |place| 1.0 - (place.start - start) / self.frame.row);
-            let cut = self
-                .diagram
-                .arrows
-                .iter()
-                .filter(crosses)
-                .map(|arrow| if arrow.style == ArrowStyle::Faint { 0.3 } else { 1.0 });
+            let cut = self.diagram.arrows.iter().filter(crosses).map(|arrow| match arrow.style {
+                ArrowStyle::Faint => 0.3,
+                ArrowStyle::Client => 4.0,
+                ArrowStyle::Request => 1.5,
+                ArrowStyle::Reply | ArrowStyle::Refusal => 1.0,
+            });
             ((cut.sum::<f64>().min(9.0)
                 + 5.0 * unused
                 + 24.0 * unused * unused
