@@ -9,13 +9,15 @@
 //! | the messages that are drawn | `selection` |
 //! | rounds that repeat | `fold` |
 //! | the lanes and their order | `lanes` |
-//! | steps, arrows and bands | `steps`, `messages`, `clients` |
+//! | steps, arrows and bands | `steps`, `messages`, `clients`, `bands` |
 //! | headings and their colours | `headings` |
-//! | texts | `words` |
+//! | texts; the contents of menus | `words`; `details` |
 //! | logical clocks and causes | `clocks` |
 
+mod bands;
 mod clients;
 mod clocks;
+mod details;
 mod fold;
 mod headings;
 mod lanes;
@@ -25,8 +27,8 @@ mod steps;
 pub(crate) mod window;
 mod words;
 
+pub use details::{MessageDetails, rules_of};
 pub use selection::unknown_kind;
-pub use words::{MessageDetails, rules_of};
 
 use crate::model::{NodeSet, Time};
 use crate::rounds::{RoundResult, Rounds};

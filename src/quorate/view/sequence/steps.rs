@@ -5,8 +5,8 @@ use super::headings::Hues;
 use super::lanes::Lanes;
 use super::selection::Selection;
 use super::words::Texts;
-use super::{Band, Colour, Diagram, Divider, Mark, MarkKind, Note, Order, Scope, Step};
-use crate::model::{Fact, Manner, NodeId, NodeSet, RequestId, Span, Time, said};
+use super::{Colour, Diagram, Divider, Note, Order, Scope, Step};
+use crate::model::{Fact, NodeId, NodeSet, RequestId, Span, Time, said};
 use crate::rounds::{Part, RoundResult, Rounds};
 use crate::sim::{Detail, Fault, FaultKind, Kind, Loss, Record, Sieve, Trace};
 use crate::view::names;
@@ -69,8 +69,8 @@ pub(super) struct Builder<'a> {
     open: usize,
     has_failed: bool,
     /// The nodes that are down or paused, and each node's role.
-    stopped: NodeSet,
-    roles: Vec<Option<(u8, bool)>>,
+    pub stopped: NodeSet,
+    pub roles: Vec<Option<(u8, bool)>>,
     /// The event in which a node handles its own request, and the step with the mark of its vote.
     pub own_event: Option<(u32, usize)>,
 }
@@ -229,7 +229,7 @@ impl<'a> Builder<'a> {
         all.into_iter().map(|(record, _, happening)| (record, happening)).collect()
     }
 
-    fn is_folded(&self, record: usize) -> bool {
+    pub(super) fn is_folded(&self, record: usize) -> bool {
         self.folds.iter().any(|fold| fold.records.contains(&record))
     }
 
@@ -395,140 +395,6 @@ impl<'a> Builder<'a> {
                 let colour = own.inbound.last().map(|arrow| self.out.arrows[*arrow].colour);
                 self.note(step, text, colour.unwrap_or(Colour::Hue(0)));
             }
-        }
-    }
-
-    /// Begins the bands of the nodes that lead, or are down or paused, when the diagram begins.
-    fn begin_bands(&mut self) {
-        let start = self.scope.records.start;
-        for node in NodeId::all(self.roles.len()).filter(|_| start > 0) {
-            let last = |kinds| self.trace.last(0..start, &Sieve::of(kinds).at(node), &mut |_, _| true);
-            let [role, health] =
-                [last(&[Kind::Role]), last(&[Kind::Crash, Kind::Pause, Kind::Boot, Kind::Resume])];
-            let (Some(lane), Some(role)) = (self.lanes.of_node(node), role) else { continue };
-            let health =
-                health.filter(|place| matches!(self.trace.records()[*place].kind, Kind::Crash | Kind::Pause));
-            if let Detail::Role { role, epoch, leads } = self.trace.records()[role].detail() {
-                self.roles[node.index()] = Some((role, leads));
-                let is_down = health.is_some_and(|place| self.trace.records()[place].kind == Kind::Crash);
-                if leads && !is_down && !self.lanes.is_merged(lane) {
-                    self.out.bands.push(Band {
-                        lane,
-                        from: None,
-                        until: None,
-                        hue: Some(self.hues.of(node, epoch)),
-                    });
-                }
-            }
-            if let Some(health) = health {
-                self.stopped.insert(node);
-                if self.lanes.all[lane].nodes.minus(self.stopped).is_empty() {
-                    self.out.bands.push(Band { lane, from: None, until: None, hue: None });
-                    let step = self.push(lane, start.min(self.trace.records().len() - 1), Order::Lane);
-                    self.out.steps[step].mark = Some(self.fault_mark(&self.trace.records()[health], None));
-                    self.out.steps[step].event = 0;
-                }
-            }
-        }
-    }
-
-    fn fault_mark(&self, record: &Record, fault: Option<usize>) -> Mark {
-        let lang = self.words.lang;
-        let plan = self.words.run.plan();
-        let is_power_cut = fault
-            .and_then(|fault| plan.faults.get(fault))
-            .is_some_and(|own| plan.manner(own) == Manner::PowerCut);
-        let text = if is_power_cut {
-            said!(lang, "no power")
-        } else if let Detail::Crash { amnesia } = record.detail() {
-            if amnesia { said!(lang, "crashed, disk lost") } else { names::CRASHED.get(lang).to_owned() }
-        } else {
-            names::PAUSED.get(lang).to_owned()
-        };
-        Mark { kind: MarkKind::Fault(fault), note: Note { text, colour: Colour::Bad }, event: 0 }
-    }
-
-    /// Ends the band of a lane that is a leader's, or that is not.
-    fn end_band(&mut self, lane: usize, is_leader: bool, step: Option<usize>) {
-        let is_open =
-            |band: &&mut Band| band.lane == lane && band.hue.is_some() == is_leader && band.until.is_none();
-        let Some(place) = self.out.bands.iter_mut().rposition(|band| is_open(&band)) else { return };
-        match step {
-            Some(_) => self.out.bands[place].until = step,
-            None => _ = self.out.bands.remove(place),
-        }
-    }
-
-    fn on_health(&mut self, place: usize, record: &Record) {
-        let holds = |fault: &Fault| {
-            let is_now = fault.from <= record.at() && fault.until.is_none_or(|until| record.at() < until);
-            is_now && fault.kind == FaultKind::Pause { node: record.node }
-        };
-        // A node that restarts during a pause does nothing until that ends.
-        if record.kind == Kind::Boot
-            && self.stopped.contains(record.node)
-            && self.words.run.plan().faults.iter().any(holds)
-        {
-            return;
-        }
-        let Some(lane) = self.lanes.of_node(record.node) else { return };
-        let is_stopped = |builder: &Self| builder.lanes.all[lane].nodes.minus(builder.stopped).is_empty();
-        let (was_stopped, stops) = (is_stopped(self), matches!(record.kind, Kind::Crash | Kind::Pause));
-        let has_changed =
-            if stops { self.stopped.insert(record.node) } else { self.stopped.remove(record.node) };
-        if stops && is_stopped(self) && (has_changed || !self.lanes.is_merged(lane)) {
-            let step = self.push(lane, place, Order::All);
-            let cause = self.trace.event(self.trace.event_of(place))[0].detail();
-            let fault = if let Detail::Fault { which, .. } = cause { Some(which) } else { None };
-            self.out.steps[step].mark =
-                Some(self.fault_mark(record, fault.filter(|_| !self.lanes.is_merged(lane))));
-            if record.kind == Kind::Crash {
-                self.end_band(lane, true, Some(step));
-            }
-            self.out.bands.extend((!was_stopped).then_some(Band {
-                lane,
-                from: Some(step),
-                until: None,
-                hue: None,
-            }));
-        } else if was_stopped && !stops {
-            let step = self.push(lane, place, Order::All);
-            self.end_band(lane, false, Some(step));
-            let lang = self.words.lang;
-            let text =
-                if record.kind == Kind::Boot { said!(lang, "restarts") } else { said!(lang, "resumes") };
-            self.note(step, text, Colour::Hue(0));
-        }
-    }
-
-    fn on_role(&mut self, place: usize, node: NodeId, (role, epoch, leads): (u8, u32, bool)) {
-        let before = self.roles[node.index()].replace((role, leads));
-        let Some(lane) = self.lanes.of_node(node).filter(|lane| !self.lanes.is_merged(*lane)) else { return };
-        let Some(word) = self.words.spec.roles.get(usize::from(role)) else { return };
-        // Without declared rounds, roles are all that is known about what a node does.
-        let is_news = match self.words.spec.rounds.is_empty() {
-            true => word.rank > 0 && before != Some((role, leads)),
-            false => leads && word.is_office() && before.is_none_or(|(_, led)| !led),
-        };
-        let hue = self.hues.of(node, epoch);
-        if is_news && !self.is_folded(place) {
-            let step = self.step(lane, place);
-            self.note(step, self.words.names.apply(word.name.get(self.words.lang)), Colour::Hue(hue));
-        }
-        let is_leading = self
-            .out
-            .bands
-            .iter()
-            .any(|band| band.lane == lane && band.hue == Some(hue) && band.until.is_none());
-        if !leads || !is_leading {
-            let step = self.step_of(lane, self.trace.event_of(place)).or(self.out.steps.len().checked_sub(1));
-            self.end_band(lane, true, step);
-            self.out.bands.extend((leads && word.is_office()).then_some(Band {
-                lane,
-                from: step,
-                until: None,
-                hue: Some(hue),
-            }));
         }
     }
 }

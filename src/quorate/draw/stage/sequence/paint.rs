@@ -41,7 +41,9 @@ impl Sequence {
         let (mut grounds, mut over) = (Vec::new(), Vec::new());
         for (index, heading, along) in boxes.filter(|(.., along)| is_seen(along.0, along.1)) {
             let is_chosen = matches!(focus, Focus::Round(own) if own == index);
-            let areas = self.frame.areas(along, self.breadth(heading));
+            // A sliver in the next row would look like a round without a heading.
+            let areas = self.frame.areas(along, self.breadth(heading)).enumerate();
+            let areas = areas.filter(|(row, area)| *row == 0 || area.w > 2.0 * BAR).map(|(_, area)| area);
             let class = format!("sq-round hue-{}{}", heading.hue, if is_chosen { " chosen" } else { "" });
             grounds.push(Shape::group(class, areas.map(|area| rect("", &area, 6.0)).collect()));
             over.extend(places[heading.steps.0].heading.map(|area| self.heading(heading, &area)));
