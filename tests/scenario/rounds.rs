@@ -140,7 +140,7 @@ fn assert_answers(run: &dyn Cluster, all: &Rounds, round: &Round, place: &str) {
             Answer::Cut => vanishes(voter, &[Loss::Cut]),
             Answer::Lost => vanishes(voter, &[Loss::Chance, Loss::Broken, Loss::Hand]),
             Answer::No => replies(Part::Refusal) || round.is_all_to_all(),
-            _ => true,
+            Answer::Yes | Answer::Late | Answer::Waiting | _ => true,
         };
         assert!(holds, "{voter} is {answer:?}: {place}");
     }
