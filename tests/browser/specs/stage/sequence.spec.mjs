@@ -71,6 +71,20 @@ test("a crash moves past a message by keyboard and by mouse", async ({ page }) =
   await expect(rounds(page).filter({ hasText: "Prepare" })).toHaveCount(0);
 });
 
+test("a finger drags a crash instead of scrolling", { tag: "@chromium" }, async ({ visitor }) => {
+  const page = await visitor({ hasTouch: true, viewport: { width: 390, height: 844 } });
+  const before = await show(page, "#scenario=two-phase-commit/blocked&t=120");
+  const [x, y] = await middleOf(diagram(page).getByRole("slider"));
+  const devtools = await page.context().newCDPSession(page);
+  const touch = (type, ...ys) => devtools.send("Input.dispatchTouchEvent", { type, touchPoints: ys.map((y) => ({ x, y })) });
+  await touch("touchStart", y);
+  await expect(page.locator(".sq-aim-text")).toBeVisible();
+  for (const by of [20, 40, 60]) await touch("touchMove", y + by);
+  await expect(page.locator(".sq-aim-text")).toContainText("“vote yes” arrives");
+  await touch("touchEnd");
+  await traceAfter(page, before);
+});
+
 test("a long run scrolls back to its start, and returns to the playhead", async ({ page }) => {
   const long = { version: 1, protocol: "raft", duration: 20000, clients: [{ think: 20 }] };
   await show(page, `${linkTo(long)}&t=20000&open=workbench`);
