@@ -22,7 +22,7 @@ pub struct RoundTable {
 #[derive(Debug)]
 pub struct RoundKind {
     /// The heading. `{fact}` stands for a fact of the request or the opening rule, `{@fact}` for the asker's log entry at
-    /// that index, and `{entry}` for the entry that the round replicates.
+    /// that index, `{~fact}` for the entry that a node loses there, and `{entry}` for the entry that the round replicates.
     pub heading: Text,
     /// The messages that ask. The first one names the round.
     pub requests: NameList,

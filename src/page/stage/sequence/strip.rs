@@ -11,7 +11,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::{MouseEvent, NodeRef};
 
-/// While the run plays, the shortest time between two layouts in ms, and the same as a multiple of the last one's time.
+/// While the run plays, the shortest time between two layouts in ms, and the same as a multiple of the time that
+/// the last layout took.
 const PAUSE: (f64, f64) = (80.0, 4.0);
 /// The distance from an end within which the strip is at that end, in px.
 const NEAR: f64 = 2.0;
