@@ -31,14 +31,16 @@ pub fn really_stuck(run: &dyn Cluster) -> Option<&Stuck> {
 }
 
 /// Whether a missed deadline means that the cluster is stuck: its property is overdue at the end too, not only
-/// because of nodes that are left behind, and the cluster does not recover if the run continues.
+/// because of nodes that are left behind, and the cluster does not recover if the run continues. If timers only
+/// fire manually, no node or client can retry, so a missed deadline says nothing about the protocol.
 #[doc(hidden)]
 #[must_use]
 pub fn is_stuck(run: &dyn Cluster, missed: &Stuck) -> bool {
     let last = run.overdue().iter().find(|last| last.property == missed.property);
     last.is_some_and(|last| left_behind(run, last).is_none())
         && asked_in_vain(run).is_none()
-        && Service::of(run) != Service::Serving
+        && !run.plan().timers_by_hand
+        && (Service::is_pending(run) || Service::of(run) != Service::Serving)
 }
 
 /// The honest nodes that are up at the end of a run, and cut off from a quorum that others have.

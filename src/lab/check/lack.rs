@@ -221,6 +221,9 @@ impl Ground {
         } else if let Some(side) = smallest_side(nodes).filter(|_| self.phases.is_empty()) {
             args.extend([("side", Arg::Nodes(side)), ("rest", Arg::Nodes(nodes.up().minus(side)))]);
             text!("{what} the network is partitioned, and {side} cannot exchange messages with {rest}.")
+        } else if let Some(round_trip) = nodes.slow_round_trip() {
+            args.push(("ms", Arg::Wide(round_trip.0 / 1_000)));
+            text!("{what} a round trip between nodes takes up to {ms} ms.")
         } else if self.phases.is_empty() {
             text!("{what} all nodes are up and connected.")
         } else {

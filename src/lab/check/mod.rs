@@ -19,6 +19,7 @@ mod chosen_stable;
 mod commit_agreement;
 mod decides;
 mod election_safety;
+mod experiment;
 mod goals;
 pub mod guarantees;
 mod honest;

@@ -1,17 +1,17 @@
 //! Finds the nodes that can reach a quorum, from the faults of a run and the rules that are in force at its end.
 
 use crate::model::{NodeId, NodeSet, Time};
-use crate::sim::{Cluster, Weather};
+use crate::sim::{Cluster, Reach, Weather};
 
 /// Whether a node is neither down nor paused at a time.
 pub(super) fn is_up(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
-    runs(run, &weather_at(run, at), node)
+    Reach::new(run.plan(), &Weather::at(run.plan(), at)).up.contains(node)
 }
 
 /// Whether a node and those that it can exchange messages with at a time are a quorum of every phase.
 pub(super) fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
-    let (rule, weather) = (run.rule_last(node), weather_at(run, at));
-    let circle = circle(run, &weather, node);
+    let (rule, circle) =
+        (run.rule_last(node), Reach::new(run.plan(), &Weather::at(run.plan(), at)).peers(node));
     !circle.is_empty()
         && (0..rule.phases()).all(|phase| rule.is_quorum(phase, circle))
         && may_be_primary(run, circle)
@@ -32,31 +32,4 @@ fn may_be_primary(run: &dyn Cluster, circle: NodeSet) -> bool {
     let members = members.fold(last.component, |members, (_, seen)| members.and(seen.component));
     let rule = run.rule_last(node);
     !is_replaced && 2 * rule.weight(rule.identities(circle).and(members)).0 >= rule.weight(members).0
-}
-
-/// The nodes that a node can exchange messages with, itself included; none if it is down or paused.
-fn circle(run: &dyn Cluster, weather: &Weather, node: NodeId) -> NodeSet {
-    let is_linked = |other: NodeId| {
-        other == node
-            || !weather.loses_all(run.plan()) && !weather.cuts(node, other) && !weather.cuts(other, node)
-    };
-    let nodes =
-        NodeId::all(run.rule().nodes()).filter(|other| runs(run, weather, *other) && is_linked(*other));
-    if runs(run, weather, node) { nodes.collect() } else { NodeSet::EMPTY }
-}
-
-fn runs(run: &dyn Cluster, weather: &Weather, node: NodeId) -> bool {
-    let faults = &run.plan().faults;
-    !weather.holds(faults, node, true) && !weather.holds(faults, node, false)
-}
-
-/// The faults that hold at a time.
-fn weather_at(run: &dyn Cluster, at: Time) -> Weather {
-    let (faults, mut weather) = (&run.plan().faults, Weather::new(run.rule().nodes()));
-    for (fault, which) in faults.iter().zip(0..) {
-        if fault.lasts_at(at) {
-            weather.turn(faults, which, true);
-        }
-    }
-    weather
 }

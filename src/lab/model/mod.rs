@@ -31,6 +31,8 @@ pub mod rounds;
 mod rule;
 mod settings;
 mod signed;
+#[doc(hidden)]
+pub mod sliced;
 mod spec;
 mod standing;
 mod time;

@@ -68,6 +68,18 @@ impl Undecided {
         Self { property, from: (Time(0), 0), until: None, why }
     }
 
+    /// The reason of [`Self::without_timers`].
+    #[doc(hidden)]
+    pub const NO_TIMERS: Text =
+        text!("timers only fire manually in this run, so no node or client retries in time");
+
+    /// A deadline that is not checked, because timers only fire manually.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn without_timers(property: &'static PropertyWord) -> Self {
+        Self { property, from: (Time(0), 0), until: None, why: Self::NO_TIMERS }
+    }
+
     /// Whether the check does not apply to the run at all, and has not merely given up.
     #[must_use]
     pub fn is_skipped(&self) -> bool {

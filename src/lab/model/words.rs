@@ -431,6 +431,13 @@ impl RuleWord {
     /// named only once.
     #[must_use]
     pub fn sentence(&self, me: NodeId, fact: &Fact, lang: Lang) -> String {
+        self.sentence_about(me, fact, None, lang)
+    }
+
+    /// The same with a `command` in place of its fact `value`, which only a write has.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sentence_about(&self, me: NodeId, fact: &Fact, command: Option<super::Op>, lang: Lang) -> String {
         let text = self.text.get(lang);
         let own = Arg::Packed(NodeId::KIND, me.pack());
         let named = text.find("{me}").unwrap_or(text.len());
@@ -438,6 +445,8 @@ impl RuleWord {
         let value = |name: &str| {
             if name == "me" {
                 return Some(own);
+            } else if let Some(command) = command.filter(|_| name == "value") {
+                return Some(Arg::Op(command));
             }
             let place = self.args.iter().position(|(known, _)| *known == name)?;
             let arg = Arg::Packed(self.args[place].1, fact.args[place]);

@@ -29,6 +29,14 @@ pub enum OutageCause {
     },
     /// No node leads, and no server reaches the nodes that appoint a leader.
     ControllerUnreachable,
+    /// The nodes through which clients send their requests reach no server that could acknowledge a write.
+    ClientsCutOff(NodeSet),
+    /// Transactions need two shards whose leaders cannot reach each other.
+    ShardsApart,
+    /// Writes time out on links with this round-trip time.
+    SlowLinks(Span),
+    /// Writes time out on links that lose this share of their messages, in parts per million.
+    LossyLinks(u32),
     /// None of these is known to apply.
     Other,
 }
@@ -53,6 +61,10 @@ impl OutageCause {
             Self::WaitingForReplica(_) => "waiting-for-replica",
             Self::TooFewInSync { .. } => "too-few-in-sync-replicas",
             Self::ControllerUnreachable => "controller-unreachable",
+            Self::ClientsCutOff(_) => "clients-cut-off",
+            Self::ShardsApart => "shard-unreachable",
+            Self::SlowLinks(_) => "slow-links",
+            Self::LossyLinks(_) => "message-loss",
             Self::Other => "other",
         }
     }
@@ -73,6 +85,8 @@ pub struct WritePath {
     pub participants: NodeSet,
     /// Further nodes, and the number of them that it must reach.
     pub replicas: (NodeSet, u8),
+    /// The nodes through which clients send their requests, if there are such. It must reach one of them.
+    pub clients: NodeSet,
     /// The nodes that appoint a leader, and the number of them that it must reach to be appointed.
     pub controllers: (NodeSet, u8),
     /// The reason why it acknowledges nothing now, whichever nodes it reaches.
@@ -92,6 +106,7 @@ impl WritePath {
         coordinator: None,
         participants: NodeSet::EMPTY,
         replicas: (NodeSet::EMPTY, 0),
+        clients: NodeSet::EMPTY,
         controllers: (NodeSet::EMPTY, 0),
         obstacle: None,
         may_vote_no: false,

@@ -1,6 +1,7 @@
 //! The clients: closed and open loops, retries and redirects, and the history of their requests.
 
 use super::random::{Force, Stream};
+use super::suspicion::Suspicion;
 use crate::model::{
     ClientId, Command, Context, Key, NAMES, NodeId, NodeSet, Op, Outcome, Path, RequestId, Span, SpanRange,
     Time, TreeOp, Value,
@@ -148,6 +149,7 @@ pub struct Client {
     /// The node that it asks next.
     node: NodeId,
     nodes: u8,
+    suspicion: Suspicion,
     /// The number of clients that write values. Each client skips the values of the others, so that no
     /// value is written twice.
     writers: u32,
@@ -183,6 +185,7 @@ impl Client {
             queued: None,
             node,
             nodes: nodes as u8,
+            suspicion: Suspicion::default(),
             writers,
             last: Value(0),
             made: 0,
@@ -326,6 +329,10 @@ impl Client {
         let pending = self.pending.get_mut(&seq)?;
         let node = NodeId((pending.node.0 + 1) % self.nodes);
         self.node = node;
+        // A change of weights can take many timeouts at a leader that works.
+        if !matches!(pending.op, Op::Reweigh { .. }) {
+            self.suspicion.note_failure(pending.node, self.nodes);
+        }
         let changes = !matches!(pending.op, Op::Noop | Op::Read { .. } | Op::ReadAt { .. });
         pending.given_up = changes && !self.retries;
         let pending = *pending;
@@ -375,8 +382,8 @@ impl Client {
                 if pending.node != node {
                     return Answered::Late;
                 }
-                self.node = leader;
-                Answered::Again(self.again(pending, leader, now))
+                self.node = self.suspicion.after_redirect(node, leader);
+                Answered::Again(self.again(pending, self.node, now))
             }
             // The redirect names no node; at the deadline, the next node is asked.
             Outcome::Redirect(_) => Answered::Late,
@@ -400,6 +407,11 @@ impl Client {
                 // If several nodes answer, the one that was asked is asked again.
                 let same = self.vouchers.remove(&seq).map_or(node, |_| pending.node);
                 self.node = if outcome == Outcome::Unknown { next } else { same };
+                if outcome == Outcome::Unknown {
+                    self.suspicion.note_failure(pending.node, self.nodes);
+                } else if outcome != Outcome::Refused {
+                    self.suspicion = Suspicion::default();
+                }
                 match (pending.op, outcome) {
                     (
                         Op::Write { value, .. } | Op::Cas { value, .. } | Op::Pair { value, .. },

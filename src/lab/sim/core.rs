@@ -283,12 +283,6 @@ impl Core {
         self.queue.push(done, Event::Written { node, life: host.lives });
     }
 
-    /// Whether a message from one node to the other would not arrive now, because of a fault or because an
-    /// earlier one is held by hand.
-    pub(super) fn cuts(&self, from: NodeId, to: NodeId) -> bool {
-        self.weather.cuts(from, to) || self.network.is_blocked(from, to, self.now)
-    }
-
     /// The arrival time of a message sent now between a client and a node, and the link it uses. A client
     /// that is located at another node uses that node's links.
     fn client_arrival(&mut self, client: ClientId, node: NodeId, asking: bool) -> (Time, Leg) {

@@ -3,7 +3,7 @@
 
 use super::delay::Delay;
 use super::name::Which;
-use crate::model::{NodeId, NodeSet, Op, Span, Time};
+use crate::model::{Manner, NodeId, NodeSet, Op, Span, Time};
 
 /// A fault and the time window in which it lasts.
 #[derive(Clone, Debug, PartialEq)]
@@ -211,6 +211,8 @@ pub struct Weather {
     slow: Vec<u16>,
     /// The additional loss on every link, in parts per million.
     loss_ppm: u32,
+    /// The nodes that are down or paused.
+    stopped: NodeSet,
 }
 
 impl Weather {
@@ -218,6 +220,19 @@ impl Weather {
     #[must_use]
     pub fn new(nodes: usize) -> Self {
         Self { unreachable: vec![NodeSet::EMPTY; nodes], ..Self::default() }
+    }
+
+    /// The faults of a plan that are in effect at a time. The pause of an agent stops no node, and is left out.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn at(plan: &super::Plan, at: Time) -> Self {
+        let mut weather = Self::new(plan.rule.nodes());
+        for (fault, which) in plan.faults.iter().zip(0..) {
+            if fault.lasts_at(at) && plan.manner(fault) != Manner::Agent {
+                weather.turn(&plan.faults, which, true);
+            }
+        }
+        weather
     }
 
     /// Opens or closes the fault with the index `which`.
@@ -231,7 +246,7 @@ impl Weather {
         let everyone = NodeSet::full(nodes);
         self.unreachable.fill(NodeSet::EMPTY);
         self.slow.clear();
-        self.loss_ppm = 0;
+        (self.loss_ppm, self.stopped) = (0, NodeSet::EMPTY);
         for open in &self.open {
             match &faults[usize::from(*open)].kind {
                 FaultKind::Partition { groups } => {
@@ -252,7 +267,8 @@ impl Weather {
                 }
                 FaultKind::Slow { .. } => self.slow.push(*open),
                 FaultKind::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
-                FaultKind::Crash { .. } | FaultKind::Pause { .. } | FaultKind::Jump { .. } => {}
+                FaultKind::Crash { node, .. } | FaultKind::Pause { node } => _ = self.stopped.insert(*node),
+                FaultKind::Jump { .. } => {}
             }
         }
     }
@@ -275,9 +291,9 @@ impl Weather {
         self.loss_ppm
     }
 
-    /// Whether every message between two nodes is lost.
-    pub(crate) const fn loses_all(&self, plan: &super::Plan) -> bool {
-        self.loss_ppm + plan.network.loss_ppm >= 1_000_000
+    /// The nodes that are down or paused.
+    pub(super) const fn stopped(&self) -> NodeSet {
+        self.stopped
     }
 
     /// The distributions of the additional delays on a link.

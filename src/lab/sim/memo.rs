@@ -2,19 +2,24 @@
 
 use std::any::Any;
 use std::cell::RefCell;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Holds one value of each type, so that higher layers can keep their results beside the run.
 #[derive(Default)]
-pub struct Memo(RefCell<Vec<Arc<dyn Any + Send + Sync>>>);
+pub struct Memo(RefCell<Vec<Rc<dyn Any>>>);
 
 impl Memo {
+    /// Returns the value of this type, if there is one.
+    #[must_use]
+    pub fn get<T: Any>(&self) -> Option<Rc<T>> {
+        self.0.borrow().iter().find_map(|value| Rc::clone(value).downcast().ok())
+    }
+
     /// Returns the value of this type, which `compute` makes the first time.
-    pub fn get_or<T: Any + Send + Sync>(&self, compute: impl FnOnce() -> T) -> Arc<T> {
-        let known = self.0.borrow().iter().find_map(|value| Arc::clone(value).downcast().ok());
-        known.unwrap_or_else(|| {
-            let value = Arc::new(compute());
-            self.0.borrow_mut().push(Arc::clone(&value) as _);
+    pub fn get_or<T: Any>(&self, compute: impl FnOnce() -> T) -> Rc<T> {
+        self.get().unwrap_or_else(|| {
+            let value = Rc::new(compute());
+            self.0.borrow_mut().push(Rc::clone(&value) as _);
             value
         })
     }

@@ -21,10 +21,12 @@ mod observe;
 mod plan;
 mod queue;
 mod random;
+mod reach;
 mod record;
 mod recorder;
 mod sieve;
 mod storm;
+mod suspicion;
 mod timeline;
 mod trace;
 mod transit;
@@ -51,12 +53,15 @@ pub use observe::{Gathered, Heard, Nodes, Observer, Step};
 pub use plan::{Network, Plan};
 pub use queue::Queue;
 pub use random::{Force, Stream};
+#[doc(hidden)]
+pub use reach::Reach;
 pub use record::{Detail, Kind, Loss, Record, Vain};
 #[doc(hidden)]
 pub use recorder::PathChange;
 pub use recorder::Recorder;
 pub use sieve::Sieve;
 pub use storm::storm;
+pub(crate) use suspicion::FAILURES_MAX;
 pub use timeline::{Cluster, EVENTS_MAX, Moment, Progress, Timeline};
 pub use trace::Trace;
 #[doc(hidden)]

@@ -92,6 +92,11 @@ pub trait Nodes {
     fn loses_all(&self) -> bool {
         false
     }
+    /// The longest round trip between two nodes now, if that is slow.
+    #[doc(hidden)]
+    fn slow_round_trip(&self) -> Option<Span> {
+        None
+    }
     /// Whether every node can exchange messages with every other now.
     fn are_together(&self) -> bool {
         let everybody = NodeSet::full(self.count());

@@ -22,8 +22,8 @@ pub struct PathChange {
     pub path: WritePath,
     /// The rule by which it counts quorums.
     pub rule: Rule,
-    /// The token of the lock that it believes it holds.
-    pub lock: Option<u32>,
+    /// The token of the lock that it believes it holds, and the time at which its own clock reaches the end of the lease.
+    pub lock: Option<(u32, Time)>,
 }
 
 /// Records a run.
@@ -52,7 +52,7 @@ pub struct Recorder {
 pub(super) struct PathState {
     /// `None` for [`WritePath::QUORUM`], so that protocols that never have another path compare nothing.
     pub(super) path: Option<WritePath>,
-    pub(super) lock: Option<u32>,
+    pub(super) lock: Option<(u32, Time)>,
     pub(super) in_force: InForce,
     pub(super) file: u8,
 }

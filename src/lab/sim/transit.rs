@@ -8,7 +8,7 @@ use super::record::Loss;
 use crate::model::{NodeId, Span};
 
 /// The number of resends after which a message on a FIFO link is taken to have arrived.
-const RESENDS_MAX: u32 = 16;
+pub(super) const RESENDS_MAX: u32 = 16;
 
 /// The way of a message between two nodes, before interventions and the order of a FIFO link.
 #[derive(Clone, Copy, Debug)]

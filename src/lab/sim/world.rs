@@ -509,7 +509,10 @@ impl<P: Protocol> World<P> {
         let (state, core) = (self.node(node), &self.core);
         let key = core.plan.clients.first().map_or(Key(0), |client| client.key);
         let path = state.write_path(&self.config, self.identity(node), key, core.local_now(node));
-        let lock = inspection.lease.filter(|lease| !lease.over).map(|lease| lease.token);
+        let lock = inspection.lease.filter(|lease| !lease.over).map(|lease| {
+            let left = crate::model::Span(lease.until.0.saturating_sub(core.local_now(node).0));
+            (lease.token, core.now + core.hosts[node.index()].clock.true_span(left))
+        });
         let path = (path != WritePath::QUORUM).then_some(path);
         let now = PathState { path, lock, in_force: state.in_force(), file: core.file };
         if recorder.paths_now.get(node.index()) != Some(&now) {

@@ -153,8 +153,8 @@ impl Protocol for LockService {
 
     fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
         let crew = &config.terms.crew;
-        let (participants, replicas) = (NodeSet::only(crew.storage), (crew.clients, 1));
-        WritePath { is_server: self.server.is_some(), participants, replicas, ..WritePath::QUORUM }
+        let (participants, clients) = (NodeSet::only(crew.storage), crew.clients);
+        WritePath { is_server: self.server.is_some(), participants, clients, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -26,7 +26,7 @@ pub struct Overtaken {
 
 static WORD: PropertyWord = PropertyWord {
     id: "leader-order-lost",
-    name: text!("Leader order is not preserved"),
+    name: text!("Leader order is broken"),
     statement: text!("a command is executed even though an earlier command from the same leader was not"),
 };
 

@@ -51,14 +51,14 @@ reasons! {
         /// cover slot {first} and all later slots.
         BecomeLeader { ballot: Ballot, first: Index, weight: Weight, threshold: Weight }
             Notable "Paxos Made Simple §3",
-        /// {me} re-proposes the command in slot {slot} (value: {value}) in ballot {ballot} because it was
+        /// {me} re-proposes the command in slot {slot} ({value}) in ballot {ballot} because it was
         /// accepted in ballot {earlier} and may have been chosen.
         ProposeAgain { slot: Index, ballot: Ballot, earlier: Ballot, value: Option<Value> }
             Notable "Paxos Made Simple §3; §2.2, P2c",
         /// {me} fills slot {slot} with a no-op in ballot {ballot} because later slots are in use and no
         /// promise reported a command for this one.
         FillGap { slot: Index, ballot: Ballot } Notable "Paxos Made Simple §3",
-        /// {me} does not re-propose the command in slot {slot} (value: {value}) because it is already known
+        /// {me} does not re-propose the command in slot {slot} ({value}) because it is already known
         /// to be chosen.
         KnowChosen { slot: Index, value: Option<Value> } Step "Paxos Made Simple §3",
         /// Because the flaw is enabled, {me} postpones the {reported} commands reported in phase 1 and
@@ -69,21 +69,21 @@ reasons! {
         /// already complete, so only phase 2 is needed.
         Propose { client: u32, seq: u32, slot: Index, ballot: Ballot } Step "Paxos Made Simple §3",
         /// {me} has not promised a ballot higher than {ballot}, so it accepts the command for slot {slot}
-        /// (value: {value}).
+        /// ({value}).
         Accept { slot: Index, ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
         /// {me} has not promised a ballot higher than {ballot}, so it replaces the old value in slot {slot}
         /// ({before}) with the proposed value ({value}).
         AcceptInstead { slot: Index, ballot: Ballot, value: Option<Value>, before: Option<Value> }
             Step "Paxos Made Simple §2.2, P1a",
-        /// {me} already has the command for slot {slot} (value: {value}), so it resends its reply to the
+        /// {me} already has the command for slot {slot} ({value}), so it resends its reply to the
         /// leader of ballot {ballot}.
         AcceptAgain { slot: Index, ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
         /// {me} records that {from} accepted the command for slot {slot} in ballot {ballot}.
         CountAccepted { from: NodeId, slot: Index, ballot: Ballot } Routine "Paxos Made Moderately Complex §2.3",
-        /// The command in slot {slot} (value: {value}) is chosen because a quorum has accepted it in {me}'s
+        /// The command in slot {slot} ({value}) is chosen because a quorum has accepted it in {me}'s
         /// ballot {ballot}.
         Choose { slot: Index, ballot: Ballot, value: Option<Value> } Notable "Paxos Made Simple §2.2, P2",
-        /// The command in slot {slot} (value: {value}) is chosen in ballot {ballot}, but {me} must wait for
+        /// The command in slot {slot} ({value}) is chosen in ballot {ballot}, but {me} must wait for
         /// slot {gap} before executing it.
         ChooseBehindGap { slot: Index, ballot: Ballot, value: Option<Value>, gap: Index }
             Notable "Paxos Made Simple §3",
@@ -118,7 +118,7 @@ reasons! {
         /// {me} ignores the commands from {from} because it has already executed them or is missing earlier
         /// ones.
         KnewChosen { from: NodeId } Routine "Paxos Made Simple §2.3",
-        /// Because the flaw is enabled, {me} executes the command in slot {slot} (value: {value}) without
+        /// Because the flaw is enabled, {me} executes the command in slot {slot} ({value}) without
         /// knowing what was chosen in slot {gap}.
         SkipGap { slot: Index, gap: Index, value: Option<Value> } Notable "against Paxos Made Simple §3",
         // Snapshots.

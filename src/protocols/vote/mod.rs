@@ -246,8 +246,11 @@ impl Protocol for Vote {
         }
     }
 
-    fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        WritePath { may_vote_no: true, ..WritePath::QUORUM }
+    fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        // If the supporters could pass a motion, the objectors cannot reject it, so only the supporters can end it.
+        let supporters = config.all().minus(config.objectors);
+        let voters = if config.rule.is_quorum(DECIDE, supporters) { supporters } else { config.all() };
+        WritePath { may_vote_no: true, voters, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

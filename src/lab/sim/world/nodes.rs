@@ -5,6 +5,7 @@ use crate::model::{
     Ballot, Command, Durable, Held, Index, Inspection, LocalTime, NodeId, NodeSet, Protocol, SignedVote,
 };
 use crate::quorum::Rule;
+use crate::sim::Reach;
 use crate::sim::host::Health;
 use crate::sim::observe::Nodes;
 
@@ -71,11 +72,16 @@ impl<P: Protocol> Nodes for World<P> {
     }
 
     fn in_touch(&self, node: NodeId) -> NodeSet {
-        self.reached_by(node).iter().filter(|other| !self.core.cuts(*other, node)).collect()
+        let is_held = |other: NodeId| self.is_held(node, other) || self.is_held(other, node);
+        self.reach().peers(node).iter().filter(|other| !is_held(*other)).collect()
     }
 
     fn loses_all(&self) -> bool {
-        self.core.weather.loses_all(self.plan())
+        self.reach().loses_all()
+    }
+
+    fn slow_round_trip(&self) -> Option<crate::model::Span> {
+        self.reach().slow_round_trip(self.up())
     }
 
     fn are_together(&self) -> bool {
@@ -89,13 +95,17 @@ impl<P: Protocol> Nodes for World<P> {
     }
 
     fn reached_by(&self, node: NodeId) -> NodeSet {
-        if self.health(node) != Health::Up {
-            return NodeSet::EMPTY;
-        }
-        if self.loses_all() {
-            return NodeSet::only(node);
-        }
-        let hears = |other: &NodeId| self.health(*other) == Health::Up && !self.core.cuts(node, *other);
-        NodeId::all(self.count()).filter(hears).collect()
+        self.reach().receivers(node).iter().filter(|other| !self.is_held(node, *other)).collect()
+    }
+}
+
+impl<P: Protocol> World<P> {
+    fn reach(&self) -> Reach<'_> {
+        Reach::new(&self.core.plan, &self.core.weather)
+    }
+
+    /// Whether a message would wait behind one that is held manually.
+    fn is_held(&self, from: NodeId, to: NodeId) -> bool {
+        self.core.network.is_blocked(from, to, self.now())
     }
 }

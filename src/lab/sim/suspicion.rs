@@ -1,0 +1,60 @@
+//! Keeps a client from following redirects to a deposed leader for ever.
+//!
+//! After a timeout, a client asks the next node. If that node is cut off together with the old leader, it redirects the
+//! client back, and the client never finds the new leader.
+
+use crate::model::{NodeId, NodeSet};
+use std::collections::BTreeMap;
+
+/// The number of timeouts and unknown outcomes at one node after which a client ignores redirects to it.
+pub(crate) const FAILURES_MAX: u8 = 3;
+
+/// What a client has learned about the nodes since its last success.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Suspicion {
+    failures: BTreeMap<NodeId, u8>,
+    /// The nodes that it asks before it follows a redirect to a suspected node again.
+    untried: NodeSet,
+}
+
+impl Suspicion {
+    fn suspects(&self, node: NodeId) -> bool {
+        self.failures.get(&node) >= Some(&FAILURES_MAX)
+    }
+
+    /// Notes a timeout or an unknown outcome at one of a number of nodes.
+    pub(super) fn note_failure(&mut self, node: NodeId, nodes: u8) {
+        let failures = self.failures.entry(node).or_default();
+        *failures = failures.saturating_add(1);
+        if self.untried.is_empty() && self.suspects(node) {
+            self.untried = NodeSet::full(nodes.into());
+        }
+        self.untried = self.untried.minus(NodeSet::only(node));
+    }
+
+    /// The node to ask after a redirect from one node to another.
+    pub(super) fn after_redirect(&mut self, from: NodeId, to: NodeId) -> NodeId {
+        self.untried = self.untried.minus(NodeSet::only(from));
+        let next = self.untried.iter().min_by_key(|node| *node < from);
+        next.filter(|_| self.suspects(to)).unwrap_or(to)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn redirects_to_a_node_are_ignored_from_its_third_failure_until_all_others_were_asked() {
+        let (mut suspicion, leader) = (Suspicion::default(), NodeId(1));
+        for _ in 0..FAILURES_MAX {
+            assert_eq!(suspicion.after_redirect(NodeId(2), leader), leader);
+            suspicion.note_failure(leader, 4);
+        }
+        let asked = [2, 3, 0].map(|from| suspicion.after_redirect(NodeId(from), leader).0);
+        assert_eq!(asked, [3, 0, 1]);
+        suspicion.note_failure(leader, 4);
+        assert_eq!(suspicion.after_redirect(NodeId(2), leader), NodeId(3), "one more failure is enough");
+        assert_eq!(suspicion.after_redirect(NodeId(3), NodeId(0)), NodeId(0), "other redirects are followed");
+    }
+}
