@@ -20,6 +20,8 @@
 //! page, and `src/js`, the core for JavaScript.
 
 pub mod ask;
+#[doc(hidden)]
+pub mod cause;
 pub mod class;
 #[cfg(feature = "cli")]
 pub mod cli;

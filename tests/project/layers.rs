@@ -48,9 +48,10 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("rounds", &["model", "sim"]),
     ("view", &["model", "quorum", "sim", "check", "script", "verdict", "explain", "rounds"]),
-    ("figure", &["model", "sim", "verdict", "explain", "scenario", "sweep", "view"]),
+    ("cause", &["model", "sim", "verdict", "explain", "scenario", "rounds", "view"]),
+    ("figure", &["model", "sim", "verdict", "explain", "scenario", "sweep", "view", "cause"]),
     ("diagnosis", &["model", "sim", "script", "scenario"]),
-    ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "diagnosis", "view"]),
+    ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "diagnosis", "view", "cause"]),
     ("draw", &["model", "sim", "scenario", "rounds", "view", "figure", "tell"]),
     (
         "ask",
@@ -88,12 +89,15 @@ const LAYERS: &[(&str, &[&str])] = &[
             "scenario",
             "survive",
             "view",
+            "cause",
             "tell",
         ],
     ),
     (
         "page",
         &[
+            "cause",
+            "rounds",
             "lookup",
             "figure",
             "model",

@@ -14,7 +14,7 @@ pub(super) fn story(id: &str) -> Session {
 }
 
 pub(super) fn more(session: &Session) -> String {
-    session.what_changed().expect("an answer").comparison.reason(Lang::En).unwrap_or_default()
+    session.what_changed().expect("an answer").cause.text(Lang::En)
 }
 
 /// The original's and the edited run's value in a row of the table.
@@ -57,8 +57,7 @@ fn a_cluster_that_becomes_stuck_is_reported_with_the_cause() {
     assert_eq!(headline(&session), "The cluster now gets stuck.");
     assert_eq!(
         more(&session),
-        "From 170 ms onwards, service is interrupted because there is no quorum (votes reachable: 2, needed: 3). \
-         During that time, S1 is down."
+        "S1 (2 votes) is down (from 170 ms on), so S3 has 2 of the 3 votes that it needs for “Prepare 2.S3” at 201 ms."
     );
 }
 
@@ -132,7 +131,12 @@ fn a_mean_that_is_restored_is_compared_with_the_original() {
 fn a_rule_that_a_run_does_not_use_is_not_told() {
     let mut session = story("version-store/siblings");
     set(&mut session, Parameter::Weight(NodeId(3)), 2);
-    assert_eq!((headline(&session), &*more(&session)), ("The outcome is the same.", ""));
+    assert_eq!(headline(&session), "The outcome is the same.");
+    assert!(
+        more(&session).contains("needs 2 of 3 votes"),
+        "the key’s own replicas count: {}",
+        more(&session)
+    );
 }
 
 #[test]
@@ -151,11 +155,9 @@ fn a_much_longer_outage_is_told_with_its_cause() {
     let mut session = story("multi-paxos/new-leader");
     set(&mut session, S1, 2);
     assert_eq!(row(&session, "Longest outage").expect("an outage"), ["242 ms", "670 ms"]);
-    assert!(
-        more(&session).starts_with("From 180 to 700 ms, service is interrupted because there is no quorum")
-            && more(&session).ends_with("During that time, S1 is down."),
-        "{}",
-        more(&session)
+    assert_eq!(
+        more(&session),
+        "S1 (2 votes) is down (180–700 ms), so S2 has 2 of the 3 votes that it needs for “Prepare 2” at 402 ms."
     );
 }
 

@@ -4,6 +4,7 @@ mod acts;
 mod anchors;
 mod answers;
 mod badge;
+mod causes;
 mod checkpoints;
 mod claims;
 mod documents;

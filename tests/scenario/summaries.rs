@@ -163,7 +163,10 @@ fn a_cluster_without_a_running_server_is_stuck() {
 #[test]
 fn a_primary_that_will_lose_its_lease_after_the_run_is_stuck() {
     let summary = summary(patroni(crashes(&["S4"], 2990)));
-    assert_eq!((summary.verdict.outcome(), outages(&summary)), (Outcome::Stuck, vec![]));
+    assert_eq!(
+        (summary.verdict.outcome(), outages(&summary)),
+        (Outcome::Stuck, vec![(2999, 3000, "controller-unreachable")])
+    );
 }
 
 #[test]
@@ -448,7 +451,7 @@ fn writes_that_keep_timing_out_at_every_node_show_an_outage() {
     let found = outages(&summary(
         json!({"protocol": "abd", "duration": 6000, "faults": [{"loss": 0.95, "from": 800, "until": 4000}]}),
     ));
-    assert_eq!(found, [(845, 3345, "other")], "a write that is sent at 3345 ms succeeds");
+    assert_eq!(found, [(845, 3345, "message-loss")], "a write that is sent at 3345 ms succeeds");
 }
 
 #[test]

@@ -361,8 +361,13 @@ fn pbft_answers_a_request_that_its_primary_never_heard_of_while_it_serves_others
 
 #[test]
 fn sentences_fit_a_total_loss_a_fault_at_zero_an_arbiter_and_a_single_node() {
-    let said = told(json!({"protocol": "zab", "duration": 8000, "faults": [{"loss": 1, "from": 600}]}));
-    assert!(said.contains("every message is lost") && !said.contains("a quorum is reachable"), "{said}");
+    for (protocol, reason) in
+        [("raft", "every message is lost"), ("zab", "a round trip between nodes takes up to")]
+    {
+        let said =
+            told(json!({"protocol": protocol, "duration": 8000, "faults": [{"loss": 1, "from": 600}]}));
+        assert!(said.contains(reason) && !said.contains("a quorum is reachable"), "{said}");
+    }
     let faults = json!([{"crash": "S4", "from": 0}, {"partition": [["S1"]], "from": 0, "until": 700}]);
     let said = told(json!({"protocol": "raft", "faults": faults}));
     assert!(

@@ -39,7 +39,7 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
     assert_eq!(headline(&session), "No write is lost in this run, but every write is rejected.");
     assert!(
         more(&session)
-            .contains("too few replicas are in sync (2 of the 3 required). During that time, S3 is down")
+            .starts_with("S3 is down (200–2500 ms), so too few replicas are in sync (2 of the 3 required).")
     );
     assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);
     assert_eq!(session.frame().at, Time::ms(652));
@@ -207,7 +207,7 @@ fn a_read_that_returns_another_value_is_not_the_same_outcome() {
 fn the_reason_names_the_fault_that_was_edited() {
     let mut session = story("three-phase-commit/nobody-waits");
     edit(&mut session, Edit::Crash(NodeId(1)));
-    assert!(more(&session).starts_with("S2 is down"), "{}", more(&session));
+    assert!(more(&session).contains("S2 is down"), "{} {}", headline(&session), more(&session));
 
     let mut session = story("version-store/siblings");
     set(&mut session, Parameter::End(0), 724_000);
@@ -217,7 +217,9 @@ fn the_reason_names_the_fault_that_was_edited() {
         headline(&session)
     );
     assert!(
-        more(&session).ends_with("which now overlaps with a read (sent at 600 ms)."),
+        more(&session).starts_with(
+            "The partition (20–724 ms) stops the request to S1, so “Read x” at 601 ms goes without S1."
+        ),
         "{}",
         more(&session)
     );

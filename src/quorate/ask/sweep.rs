@@ -94,7 +94,7 @@ impl Line {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Unchecked {
     pub property: String,
-    why: String,
+    pub why: String,
 }
 
 impl Unchecked {

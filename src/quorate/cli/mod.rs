@@ -53,7 +53,6 @@ use crate::model::{Lang, Span, Time, Violation, said};
 use crate::scenario::{self, DURATION_LEAST, DURATION_MAX, Refusal};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
-use std::collections::BTreeSet;
 use std::fmt;
 use std::io::{self, BufWriter, Write};
 use std::ops::RangeInclusive;
@@ -470,9 +469,8 @@ fn violated(violation: &Violation, lang: Lang) -> String {
 
 /// The sentence about the checks that a run has skipped, if any.
 fn skipped(run: &dyn crate::sim::Cluster, lang: Lang) -> Option<String> {
-    let skipped = run.undecided().iter().filter(|check| check.is_skipped());
-    let names: BTreeSet<&str> = skipped.map(|check| check.property.name.get(lang)).collect();
-    crate::verdict::not_checked(&Vec::from_iter(names), lang)
+    let checks = crate::verdict::unchecked(run).into_iter();
+    crate::verdict::not_checked(checks.map(|check| (check.property.name.get(lang), check.why.en)), lang)
 }
 
 /// The number of records that are printed at once.

@@ -110,8 +110,9 @@ pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
     if undecided != "0" {
         lines.push(said!(lang, "A check was inconclusive in {undecided} of the schedules.", undecided));
     }
-    let unchecked = items(&result["unchecked"]).iter().filter_map(|check| check["property"].as_str());
-    lines.extend(crate::verdict::not_checked(&unchecked.collect::<Vec<_>>(), lang));
+    let unchecked = items(&result["unchecked"]).iter();
+    let unchecked = unchecked.filter_map(|check| check["property"].as_str().zip(check["why"].as_str()));
+    lines.extend(crate::verdict::not_checked(unchecked, lang));
     if found.is_null() && !items(&coverage["never"]).is_empty() {
         lines.push(said!(
             lang,

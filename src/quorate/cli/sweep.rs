@@ -184,8 +184,8 @@ impl Arguments {
         if !self.lines {
             let behind = lines.iter().filter(|line| !line.behind.is_empty());
             let behind = grouped(behind.map(|line| line.sample.clone()));
-            let unchecked = lines.iter().flat_map(|line| &line.unchecked).map(|check| &*check.property);
-            let unchecked = not_checked(&Vec::from_iter(unchecked.collect::<BTreeSet<_>>()), lang);
+            let unchecked = lines.iter().flat_map(|line| &line.unchecked);
+            let unchecked = not_checked(unchecked.map(|check| (&*check.property, &*check.why)), lang);
             self.print(&grouped(lines.into_iter().map(|line| line.sample)), &behind, &published, out)?;
             unchecked.iter().for_each(|sentence| complain(sentence));
         }

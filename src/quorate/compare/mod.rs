@@ -26,12 +26,15 @@
 mod availability;
 mod chain;
 mod deeds;
+mod downtime;
 mod figures;
 #[cfg(test)]
 mod tests;
 
 pub(crate) use availability::Availability;
 pub use deeds::{Bucket, Deed, Deeds};
+#[doc(hidden)]
+pub use downtime::Downtime;
 pub use figures::{Figures, HEADER_BYTES, WORD_BYTES, bytes};
 
 use crate::catalogue::Entry;
@@ -75,12 +78,22 @@ impl Comparison {
 
     /// Continues for about as much work as this number of events takes. Returns whether there is more to do.
     pub fn advance(&mut self, events: u32) -> bool {
+        self.advance_with(events, &mut |_, _| {})
+    }
+
+    /// The same, and passes each run to a function when it is finished.
+    pub(crate) fn advance_with(
+        &mut self,
+        events: u32,
+        on_finish: &mut dyn FnMut(&Scenario, &dyn Cluster),
+    ) -> bool {
         let Some(row) = self.rows.iter_mut().find(|row| row.figures.is_none()) else { return false };
         let run = self.run.get_or_insert_with(|| row.scenario.run());
         if run.advance(events) != Progress::Running {
             row.figures = Some(Figures::of(&**run));
             let summary = RunSummary::of(&**run);
             self.results.push((summary.verdict.outcome(), Availability::of(&summary)));
+            on_finish(&row.scenario, &**run);
             self.run = None;
         }
         self.rows.iter().any(|row| row.figures.is_none())

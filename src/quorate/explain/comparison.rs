@@ -1,57 +1,21 @@
 //! Chooses the main gain and the main cost of an edit.
 
-use super::causes::{new_failures, own_faults};
-use super::describe::{LISTED_MAX, ms};
-use super::diff::{aspects, is_alike};
-use super::reason::Reason;
+use super::describe::ms;
+use super::diff::{aspects, is_alike, is_same_aspect};
+use super::subject::{Focus, new_failures};
+use super::traits::Topic;
 use super::{Difference, Effect, Fact};
-use crate::model::{OutageCause, Time};
-use crate::verdict::{Request, RequestOutcome, RunResult, RunSummary};
+use crate::model::Time;
+use crate::verdict::{Outage, Request, RequestOutcome, RunSummary};
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-/// What a fact is about, most important first. A headline mentions each topic once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Topic {
-    Safety,
-    Liveness,
-    Overlap,
-    Staleness,
-    Result,
-    Requests,
-    Outages,
-    Replies,
-    Tolerance,
-    Latency,
-    QuorumSize,
-    Leaders,
-}
+/// The topics in which a difference can come from a race of timers.
+const RACED: [Topic; 3] = [Topic::Requests, Topic::Outages, Topic::Latency];
 
-impl Difference {
-    pub(super) const fn topic(&self) -> Topic {
-        match self.edited {
-            Fact::Lost(_) | Fact::Violation(_) => Topic::Safety,
-            Fact::Stuck(_) | Fact::Undecided(_) => Topic::Liveness,
-            Fact::DisjointQuorums(_) | Fact::LoneForker(_) => Topic::Overlap,
-            Fact::Stale(_) => Topic::Staleness,
-            Fact::Result(Some(RunResult::Holders(ref nodes))) if nodes.len() > LISTED_MAX => Topic::Leaders,
-            Fact::Result(_) | Fact::Point(..) => Topic::Result,
-            Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) | Fact::FirstTry(_) => {
-                Topic::Requests
-            }
-            Fact::EndsInOutage(_)
-            | Fact::Outage(_)
-            | Fact::Downtime(_)
-            | Fact::StartUp(_)
-            | Fact::AvailableSites(_) => Topic::Outages,
-            Fact::Read(_) | Fact::Conditional(..) => Topic::Replies,
-            Fact::CrashesTolerated(_) => Topic::Tolerance,
-            Fact::Latency(_) | Fact::Convergence(_) => Topic::Latency,
-            Fact::SmallestQuorum(_) | Fact::ByzantineWeightTolerated(_) => Topic::QuorumSize,
-            Fact::Leaders(_) => Topic::Leaders,
-        }
-    }
-}
+/// The topics in which a difference disappears with other seeds, so that it is neither a gain nor a cost.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Luck(Vec<Topic>);
 
 /// An edited run, compared with its original.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,23 +32,104 @@ pub struct Comparison {
     pub(super) cost: Option<Difference>,
     /// A failure of both runs that is worse than the cost.
     pub(super) remaining: Option<Difference>,
-    pub(super) reason: Option<Reason>,
+    /// What the headline is about, the most important first.
+    pub(crate) focuses: Vec<Focus>,
+    /// What is put down to luck.
+    pub luck: Luck,
 }
 
 impl Comparison {
     /// Compares two runs of the same protocol.
     #[must_use]
     pub fn new(original: Arc<RunSummary>, edited: Arc<RunSummary>) -> Self {
-        let aspects = judged_aspects(&original, &edited);
+        Self::with_luck(original, edited, &Luck::default())
+    }
+
+    /// The same, if it is known what comes from luck.
+    #[must_use]
+    pub fn with_luck(original: Arc<RunSummary>, edited: Arc<RunSummary>, luck: &Luck) -> Self {
+        let mut aspects = judged_aspects(&original, &edited);
+        let luck = if is_race(&aspects, &original, &edited) { luck.clone() } else { Luck::default() };
+        aspects
+            .iter_mut()
+            .filter(|one| luck.0.contains(&one.topic()))
+            .for_each(|one| one.effect = Effect::Neither);
         let cost = main_cost(&aspects, &original, &edited).cloned();
         let gain = main_gain(&aspects, cost.as_ref(), original.impairments != edited.impairments).cloned();
         let remaining = aspects.iter().find(|aspect| aspect.edited.is_alarming()).filter(|failure| {
             Some(*failure) != gain.as_ref() && cost.as_ref().is_none_or(|cost| failure.topic() < cost.topic())
         });
-        let mut this =
-            Self { remaining: remaining.cloned(), original, edited, aspects, gain, cost, reason: None };
-        this.reason = Reason::of(&this);
+        let remaining = remaining.cloned();
+        let mut this = Self { remaining, original, edited, aspects, gain, cost, focuses: Vec::new(), luck };
+        this.focuses =
+            this.findings().filter_map(|one| Focus::of(one, &this.original, &this.edited)).collect();
         this
+    }
+
+    /// What the headline reports, the most important first.
+    fn findings(&self) -> impl Iterator<Item = &Difference> {
+        // Other gains, and points of the protocol, usually follow from the cost.
+        let outranks = |(gain, cost): (&Difference, &Difference)| {
+            gain.topic() < cost.topic()
+                && (cost.topic() > Topic::Replies
+                    || gain.topic() <= Topic::Result && !matches!(gain.edited, Fact::Point(..)))
+        };
+        let is_gain_first = self.gain.as_ref().zip(self.cost.as_ref()).is_some_and(outranks);
+        let news = if is_gain_first { [&self.gain, &self.cost] } else { [&self.cost, &self.gain] };
+        news.into_iter().chain([&self.remaining]).flatten()
+    }
+
+    /// Whether a difference in time may come from a race of timers, so that other seeds should be tried.
+    pub(crate) fn may_be_luck(&self) -> bool {
+        self.luck != Luck::default() || is_race(&self.aspects, &self.original, &self.edited)
+    }
+
+    /// What is luck, given the same comparison with other seeds. A real difference may be missing in one of them.
+    pub(crate) fn luck_among(&self, others: &[Self]) -> Luck {
+        let repeats = |own: &Difference| {
+            // It repeats if it has the same direction, and a good part of its size.
+            let change = |one: &Difference| one.edited.cost().unwrap_or(0) - one.original.cost().unwrap_or(0);
+            let is_same = |other: &Difference| {
+                is_same_aspect(&own.edited, &other.edited)
+                    && 3 * change(other) * change(own).signum() >= change(own).abs()
+            };
+            others.iter().filter(|other| !other.aspects.iter().any(is_same)).count() <= 1
+        };
+        let is_luck = |topic: &Topic| {
+            let mut differences = self
+                .aspects
+                .iter()
+                .filter(|one| one.topic() == *topic && one.effect != Effect::Neither)
+                .peekable();
+            differences.peek().is_some() && !differences.any(repeats)
+        };
+        Luck(RACED.into_iter().filter(is_luck).collect())
+    }
+
+    /// Whether the first finding of the headline is put down to luck.
+    pub(crate) fn is_about_luck(&self) -> bool {
+        self.findings().next().is_some_and(|first| self.is_luck(first))
+    }
+
+    pub(super) fn is_luck(&self, aspect: &Difference) -> bool {
+        self.luck.0.contains(&aspect.topic())
+    }
+
+    /// Whether another edit of the same original leads to the first finding too.
+    pub(crate) fn is_repeated_in(&self, other: &Self) -> bool {
+        let (Some(own), Some(focus)) = (self.findings().next(), self.focuses.first()) else { return false };
+        let is_same = |theirs: &&Difference| {
+            is_same_aspect(&own.edited, &theirs.edited)
+                && if own.effect == Effect::Neither {
+                    is_alike(&own.edited, &theirs.edited)
+                } else {
+                    own.effect == theirs.effect
+                }
+        };
+        let theirs = other.aspects.iter().find(is_same);
+        theirs
+            .and_then(|one| Focus::of(one, &other.original, &other.edited))
+            .is_some_and(|other| focus.is_like(&other))
     }
 
     /// Whether the edit makes no difference that is worth reporting.
@@ -108,27 +153,34 @@ impl Comparison {
     /// The start of the first fault that the original does not have.
     #[must_use]
     pub fn first_new_fault(&self) -> Option<Time> {
-        own_faults(&self.edited, &self.original).map(|one| one.from).min()
+        let new = self.edited.impairments.iter().filter(|fault| !self.original.impairments.contains(fault));
+        new.map(|fault| fault.from).min()
     }
 
     /// The moment of the edited run that the headline is about. Without one, it is that of the first quorum.
     #[must_use]
     pub fn moment(&self) -> Time {
         let run = &self.edited;
-        let result = self.gain.as_ref().filter(|gain| {
-            matches!(
-                gain.edited,
-                Fact::Result(Some(_)) | Fact::Point(_, true) | Fact::Read(_) | Fact::Conditional(..)
-            ) && self.cost.as_ref().is_none_or(|cost| cost.topic() > Topic::Result)
-        });
-        let at = (result.and_then(|result| result.at))
-            .or(self.reason.as_ref().and_then(|reason| reason.at))
-            .or([&self.cost, &self.gain, &self.remaining].into_iter().flatten().find_map(|aspect| aspect.at))
+        let at = (self.focuses.iter().find_map(|focus| focus.at))
+            .or(self.findings().find_map(|aspect| aspect.at))
             .or(self.first_new_fault())
             .or(run.leaders.first().map(|leader| leader.from.0).filter(|at| at.0 > 0))
             .or(run.requests.iter().find_map(Request::succeeded));
         at.unwrap_or(run.end).min(run.end)
     }
+}
+
+/// Whether times differ although the same things happen, or because another node wins the first election.
+fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -> bool {
+    let causes = |run: &RunSummary| {
+        let periods = run.outages.iter().flat_map(Outage::joined_periods);
+        Vec::from_iter(periods.map(|(.., cause)| cause.without_elections().id()))
+    };
+    let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
+    let differs = |one: &Difference| one.topic() == Topic::Outages && one.effect != Effect::Neither;
+    aspects.iter().any(differs)
+        && !(original.ends_in_outage() || edited.ends_in_outage())
+        && (causes(original) == causes(edited) || first_leader(original) != first_leader(edited))
 }
 
 /// The number of requests that were refused or timed out and have not succeeded since, and the number that were at all.
@@ -223,16 +275,7 @@ fn main_cost<'a>(
     // If all requests get through in the end, a much longer outage says more than their retries.
     let is_only_retries = first.topic() == Topic::Requests && failures(edited).0 <= failures(original).0;
     let is_much_longer = edited.downtime().0 > original.downtime().0 * 3 / 2;
-    // Elections vary by chance, so an outage that is somewhat longer says less than a lower tolerance.
-    let is_election = |cause| matches!(cause, OutageCause::Electing | OutageCause::NoLeader);
-    let is_by_chance = first.topic() == Topic::Outages
-        && !is_much_longer
-        && !edited.ends_in_outage()
-        && edited.outages.iter().flat_map(|outage| &outage.phases).all(|phase| is_election(phase.cause));
-    let says_more = |cost: &&Difference| {
-        cost.topic() == Topic::Outages && is_only_retries && is_much_longer
-            || cost.topic() == Topic::Tolerance && is_by_chance
-    };
+    let says_more = |cost: &&Difference| cost.topic() == Topic::Outages && is_only_retries && is_much_longer;
     costs.find(says_more).or(Some(first))
 }
 

@@ -60,6 +60,20 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             said!(lang, "too few replicas are in sync ({in_sync} of the {needed} required)", in_sync, needed)
         }
         OutageCause::ControllerUnreachable => said!(lang, "the nodes that appoint a leader are unreachable"),
+        OutageCause::ClientsCutOff(nodes) => {
+            said!(
+                lang,
+                "{nodes} cannot reach the servers that have a quorum",
+                nodes = listed_with_and(nodes, lang)
+            )
+        }
+        OutageCause::ShardsApart => said!(lang, "the shards of a transaction cannot reach each other"),
+        OutageCause::SlowLinks(time) => {
+            said!(lang, "a round trip between nodes takes up to {ms} ms", ms = ms(time))
+        }
+        OutageCause::LossyLinks(ppm) => {
+            said!(lang, "the network drops {percent}% of packets", percent = f64::from(ppm) / 1e4)
+        }
         OutageCause::Other => said!(lang, "requests fail for an unknown reason"),
     }
 }
@@ -116,12 +130,12 @@ fn list(mut items: impl Iterator<Item = String>, separator: &str, most: usize) -
     listed.join(separator)
 }
 
-pub(super) fn listed(nodes: NodeSet, lang: Lang) -> String {
+pub(crate) fn listed(nodes: NodeSet, lang: Lang) -> String {
     list(nodes.iter().map(|node| node.to_string()), lang.marks().list, LISTED_MAX)
 }
 
 /// Lists nodes within a sentence: `S1, S2 and S3`. A list that is truncated has no “and”.
-pub(super) fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
+pub(crate) fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
     if nodes.len() > LISTED_MAX {
         return listed(nodes, lang);
     }
@@ -166,6 +180,16 @@ pub(crate) fn ms(span: Span) -> u64 {
     (span.0 + 500) / 1_000
 }
 
+/// A length of time, rounded up, in a unit that suits it.
+pub(crate) fn duration(span: Span, lang: Lang) -> String {
+    match span.0.div_ceil(1_000) {
+        ms @ 0..10_000 => said!(lang, "{ms} ms", ms),
+        ms @ 10_000..120_000 => said!(lang, "{seconds} s", seconds = ms.div_ceil(1_000)),
+        ms @ 120_000..7_200_000 => said!(lang, "{minutes} minutes", minutes = ms.div_ceil(60_000)),
+        ms => said!(lang, "{hours} hours", hours = ms.div_ceil(3_600_000)),
+    }
+}
+
 /// Chooses among the texts for no request, for one `{request}` and for a `{count}` of them.
 fn counted(requests: Requests, [none, one, many]: [Text; 3], lang: Lang) -> String {
     let request =
@@ -206,6 +230,14 @@ impl Fact {
                 [text!("no read is stale"), text!("one read is stale"), text!("{count} reads are stale")],
                 lang,
             ),
+            Self::InDoubt(nodes) => {
+                let texts = [
+                    text!("no participant is blocked in doubt"),
+                    text!("{nodes} is blocked in doubt"),
+                    text!("{nodes} are blocked in doubt"),
+                ];
+                texts[nodes.len().min(2)].with(lang, &[("nodes", &listed_with_and(*nodes, lang))])
+            }
             Self::Unconfirmed(writes) => {
                 let texts = [
                     text!("no write times out after reaching a node"),
@@ -301,18 +333,7 @@ impl Fact {
 
     /// The fact's [kind](Self::kind) in a few words.
     #[must_use]
-    #[allow(clippy::wildcard_enum_match_arm, reason = "other kinds leave out no details")]
     pub fn label(&self, lang: Lang) -> String {
-        match self {
-            Self::Lost(_) => said!(lang, "a write is lost"),
-            Self::DisjointQuorums(_) => said!(lang, "quorums can be disjoint"),
-            Self::Stale(_) => said!(lang, "a read is stale"),
-            Self::Unconfirmed(_) => said!(lang, "a write arrives but times out"),
-            Self::Refused(_) => said!(lang, "a request is rejected"),
-            Self::TimedOut(_) => said!(lang, "a request times out"),
-            Self::Outage(_) => said!(lang, "there is an outage"),
-            Self::Point(point, true) => point.name.get(lang).to_owned(),
-            _ => self.clause(lang),
-        }
+        self.traits().label.map_or_else(|| self.clause(lang), |label| label.get(lang).to_owned())
     }
 }

@@ -1,15 +1,11 @@
 //! Finds the differences between two runs.
 
 use super::describe::LISTED_MAX;
+use super::traits::Topic;
 use super::{Fact, configuration_facts, facts};
-use crate::model::{Outcome, Span, Time};
+use crate::model::{Outcome, Time};
 use crate::verdict::{Request, RunResult, RunSummary};
 use std::mem::discriminant;
-
-/// Two lengths of time count as equal if they differ by at most a tenth, or by at most this.
-const TOLERANCE: Span = Span::ms(5);
-/// The difference in start-up time that is put down to chance.
-const START_UP_TOLERANCE: Span = Span::ms(50);
 
 /// Whether a difference is a gain or a cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,6 +30,12 @@ pub struct Difference {
     pub effect: Effect,
     /// The moment that shows the fact in the edited run, or else in the original.
     pub at: Option<Time>,
+}
+
+impl Difference {
+    pub(super) fn topic(&self) -> Topic {
+        self.edited.traits().topic
+    }
 }
 
 /// Returns the differences between two runs, most important first.
@@ -62,9 +64,8 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
     let compare = |(edited, at): (Fact, Option<Time>)| {
         let (original, original_at) =
             originals.iter().find(|(original, _)| is_same_aspect(original, &edited))?;
-        let is_as_long = matches!((original, &edited), (Fact::Outage(Some(a)), Fact::Outage(Some(b))) if is_near(a.0, b.0));
-        let effect = match edited.rank_and_cost().1.zip(original.rank_and_cost().1) {
-            _ if is_as_long || is_alike(original, &edited) => Effect::Neither,
+        let effect = match edited.cost().zip(original.cost()) {
+            _ if is_near(original, &edited) || is_alike(original, &edited) => Effect::Neither,
             Some((now, before)) if now < before => Effect::Better,
             Some((now, before)) if now > before => Effect::Worse,
             _ => Effect::Neither,
@@ -73,7 +74,7 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
     };
     let mut aspects: Vec<Difference> = all(edited, edited_rules).filter_map(compare).collect();
     aspects.extend(other_reply(original, edited));
-    aspects.sort_by_cached_key(|aspect| aspect.edited.rank_and_cost().0);
+    aspects.sort_by_cached_key(|aspect| u64::from(aspect.edited.traits().rank));
     aspects
 }
 
@@ -106,27 +107,27 @@ fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference>
     })
 }
 
-fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
+pub(super) fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
     match (one, other) {
         (Fact::Point(one, _), Fact::Point(other, _)) => one == other,
         _ => discriminant(one) == discriminant(other),
     }
 }
 
-fn is_near(one: Span, other: Span) -> bool {
-    one.0.abs_diff(other.0) <= TOLERANCE.0.max(one.0.min(other.0) / 10)
+/// Whether the costs of two facts of one kind differ by no more than its tolerance. No outage is never near an outage.
+fn is_near(one: &Fact, other: &Fact) -> bool {
+    let (least, percent) = one.traits().tolerance;
+    let is_near = |(a, b): (i64, i64)| a.abs_diff(b) <= least.0.max(a.min(b).unsigned_abs() * percent / 100);
+    (*one == Fact::Outage(None)) == (*other == Fact::Outage(None))
+        && one.cost().zip(other.cost()).is_some_and(is_near)
 }
 
 pub(super) fn is_alike(one: &Fact, other: &Fact) -> bool {
     match (one, other) {
-        (Fact::Outage(Some((length, cause))), Fact::Outage(Some((other_length, other_cause)))) => {
-            is_near(*length, *other_length)
-                && cause.without_elections().id() == other_cause.without_elections().id()
+        (Fact::Outage(Some((_, cause))), Fact::Outage(Some((_, other_cause)))) => {
+            is_near(one, other) && cause.without_elections().id() == other_cause.without_elections().id()
         }
-        (Fact::Latency(one), Fact::Latency(other))
-        | (Fact::Convergence(one), Fact::Convergence(other))
-        | (Fact::Downtime(one), Fact::Downtime(other)) => is_near(*one, *other),
-        (Fact::StartUp(one), Fact::StartUp(other)) => one.0.abs_diff(other.0) <= START_UP_TOLERANCE.0,
+        _ if one.traits().tolerance.0.0 > 0 => is_near(one, other),
         // Only the first few nodes are listed.
         (Fact::Leaders(a), Fact::Leaders(b))
         | (Fact::Result(Some(RunResult::Holders(a))), Fact::Result(Some(RunResult::Holders(b)))) => {

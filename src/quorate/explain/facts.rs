@@ -1,6 +1,7 @@
 //! The facts by which runs are compared, most important first.
 
-use crate::model::{NodeId, Op, OutageCause, PropertyWord, Span, Text, Time, Value};
+use super::Tone;
+use crate::model::{NodeId, NodeSet, Op, OutageCause, PropertyWord, Span, Text, Time, Value};
 use crate::verdict::{
     Configuration, Finding, Outcome, Request, RequestOutcome, RunResult, RunSummary, Service,
 };
@@ -31,6 +32,8 @@ pub enum Fact {
     LoneForker(Option<NodeId>),
     /// The reads that return an outdated value.
     Stale(Requests),
+    /// The participants that are in doubt until their coordinator is back or replaced.
+    InDoubt(NodeSet),
     /// Whether an outage lasts to the end of the run.
     EndsInOutage(bool),
     /// The writes that reach a node and time out, which leaves their clients in doubt until a reply comes.
@@ -92,12 +95,17 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
     leaders.dedup();
     let latency =
         requests().filter_map(|one| Some((one.succeeded()? - one.operation.called, one.succeeded()))).max();
+    let in_doubt = run.in_doubt.iter().filter(|doubt| doubt.until.is_none_or(|(at, _)| at >= since));
     let mut facts = vec![
         (Fact::Lost(lost.clone()), (!lost.is_empty()).then(|| violated.unwrap_or(run.end))),
         (Fact::Violation(violation.and_then(Finding::property)), violated),
         (Fact::Stuck(is_stuck), stuck.map(|stuck| stuck.at().unwrap_or(run.end))),
         (Fact::Undecided(found(Outcome::Undecided).is_some()), None),
         some(Fact::Stale, &|one| one.ended().filter(|_| one.is_stale)),
+        (
+            Fact::InDoubt(in_doubt.clone().map(|doubt| doubt.node).collect()),
+            in_doubt.map(|doubt| doubt.from.0).max(),
+        ),
         some(Fact::Unconfirmed, &|one| {
             timed_out(one).filter(|_| one.is_write() && !one.is_undelivered).map(|_| one.operation.called)
         }),
@@ -146,60 +154,53 @@ pub fn configuration_facts(configuration: &Configuration) -> Vec<Fact> {
 }
 
 impl Fact {
-    /// Its position in the order of importance, and its cost. A fact without a cost is neither good nor bad.
-    pub(crate) fn rank_and_cost(&self) -> (u64, Option<i64>) {
-        let count = |requests: &Requests| Some(requests.count as i64);
+    /// How bad it is. A fact without a cost is neither good nor bad.
+    pub(crate) fn cost(&self) -> Option<i64> {
         match self {
-            Self::Lost(values) => (0, Some(values.len() as i64)),
-            Self::Violation(property) => (1, Some(property.is_some().into())),
-            Self::Stuck(is_stuck) => (2, is_stuck.map(i64::from)),
-            Self::Undecided(is_undecided) => (3, Some((*is_undecided).into())),
-            Self::DisjointQuorums(harm) => (4, Some(harm.is_some().into())),
-            Self::LoneForker(node) => (5, Some(node.is_some().into())),
-            Self::Stale(reads) => (6, count(reads)),
-            Self::Result(Some(RunResult::Holders(_))) | Self::Leaders(_) => (17, None),
-            Self::Result(_) => (7, None),
-            Self::Point(..) => (8, None),
-            Self::AvailableSites(_) => (9, None),
-            Self::Read(_) | Self::Conditional(..) => (13, None),
-            Self::EndsInOutage(is_out) => (9, Some((*is_out).into())),
-            Self::Unconfirmed(writes) => (10, count(writes)),
-            Self::Refused(requests) => (11, count(requests)),
-            Self::TimedOut(requests) => (12, count(requests)),
-            Self::Outage(outage) => (13, Some(outage.map_or(0, |(length, _)| length.0 as i64))),
-            Self::Downtime(total) | Self::StartUp(total) => (13, Some(total.0 as i64)),
-            Self::CrashesTolerated(count) => (14, Some(-i64::from(*count))),
-            Self::SmallestQuorum(count) => (15, Some((*count).into())),
-            Self::ByzantineWeightTolerated(_) => (16, None),
-            Self::FirstTry(count) => (18, Some(-(*count as i64))),
-            Self::Latency(latency) | Self::Convergence(latency) => (19, Some(latency.0 as i64)),
+            Self::Lost(values) => Some(values.len() as i64),
+            Self::Violation(property) => Some(property.is_some().into()),
+            Self::Stuck(is_stuck) => is_stuck.map(i64::from),
+            Self::Undecided(is_so) | Self::EndsInOutage(is_so) => Some((*is_so).into()),
+            Self::DisjointQuorums(harm) => Some(harm.is_some().into()),
+            Self::LoneForker(node) => Some(node.is_some().into()),
+            Self::InDoubt(nodes) => Some((!nodes.is_empty()).into()),
+            Self::Stale(some) | Self::Unconfirmed(some) | Self::Refused(some) | Self::TimedOut(some) => {
+                Some(some.count as i64)
+            }
+            Self::Outage(outage) => Some(outage.map_or(0, |(length, _)| length.0 as i64)),
+            Self::Downtime(time) | Self::StartUp(time) | Self::Latency(time) | Self::Convergence(time) => {
+                Some(time.0 as i64)
+            }
+            Self::CrashesTolerated(count) => Some(-i64::from(*count)),
+            Self::SmallestQuorum(count) => Some((*count).into()),
+            Self::FirstTry(count) => Some(-(*count as i64)),
+            Self::Result(_)
+            | Self::Point(..)
+            | Self::Leaders(_)
+            | Self::AvailableSites(_)
+            | Self::Read(_)
+            | Self::Conditional(..)
+            | Self::ByzantineWeightTolerated(_) => None,
         }
     }
 
     /// Whether it says that the run has failed, or that the quorum rules are unsafe.
     #[must_use]
     pub fn is_alarming(&self) -> bool {
-        let is_grave = matches!(
-            self,
-            Self::Lost(_)
-                | Self::Violation(_)
-                | Self::Stuck(_)
-                | Self::DisjointQuorums(_)
-                | Self::LoneForker(_)
-        );
-        is_grave && self.rank_and_cost().1 > Some(0)
+        self.traits().tone == Tone::Bad && self.cost() > Some(0)
     }
 
     /// The fact without its details, so that runs with the same kind of outcome compare equal. `None` if it says that
     /// something does not happen, or is too fine to be a kind of outcome.
     #[must_use]
     pub fn kind(&self) -> Option<Self> {
-        if self.rank_and_cost().1 == Some(0) && !matches!(self, Self::CrashesTolerated(_)) {
+        if self.cost() == Some(0) && !matches!(self, Self::CrashesTolerated(_)) {
             return None;
         }
         let any = Requests::default();
         Some(match self {
             Self::Lost(_) => Self::Lost(vec![Value(0)]),
+            Self::InDoubt(_) => Self::InDoubt(NodeSet::only(NodeId(0))),
             Self::Stale(_) => Self::Stale(any),
             Self::Unconfirmed(_) => Self::Unconfirmed(any),
             Self::Refused(_) => Self::Refused(any),

@@ -1,20 +1,34 @@
 //! Puts the main gain and the main cost into words.
 
-use super::causes::new_failures;
-use super::comparison::{Topic, failures, first_tries};
-use super::describe::{impairment, leadership, mean, ms, read_value, request, sentence, sequence};
+use super::comparison::{failures, first_tries};
+use super::describe::{
+    LISTED_MAX, impairment, leadership, listed_with_and, mean, ms, read_value, request, sentence, sequence,
+};
 use super::diff::is_alike;
-use super::{Comparison, Difference, Effect, Fact};
+use super::subject::new_failures;
+use super::traits::Topic;
+use super::{Comparison, Difference, Effect, Fact, Period, Subject};
 use crate::model::{Lang, Text, said};
-use crate::verdict::{Request, RequestOutcome, RunResult};
+use crate::verdict::{Impairment, Request, RequestOutcome, RunResult};
 
 /// What is said about two runs without a difference.
 pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
 
 impl Comparison {
-    /// States the main gain and the main cost, and a failure that remains.
+    /// States the main gain and the main cost, a failure that remains, and who can continue if a fault is still in effect.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
+        let Some(sides) = self.edited.survivors else { return self.news(lang) };
+        let [nodes, others] = sides.map(|nodes| match nodes.len() {
+            count if count > LISTED_MAX => said!(lang, "{count} nodes", count),
+            _ => listed_with_and(nodes, lang),
+        });
+        self.news(lang)
+            + lang.marks().space
+            + &said!(lang, "{nodes} can continue without {others}.", nodes, others)
+    }
+
+    fn news(&self, lang: Lang) -> String {
         let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == Effect::Better);
         let is_grave = self
             .cost
@@ -29,6 +43,11 @@ impl Comparison {
             }
             [Some(gain), Some(cost)] if is_gain => {
                 sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
+            }
+            [Some(point), Some(cost)]
+                if self.gain.as_ref().is_some_and(|gain| matches!(gain.edited, Fact::Point(..))) =>
+            {
+                sentence(said!(lang, "{change}, and {cost}", change = cost, cost = point), lang)
             }
             [Some(change), Some(cost)] => sentence(said!(lang, "{change}, and {cost}", change, cost), lang),
             [Some(only), None] if is_slight => {
@@ -47,17 +66,27 @@ impl Comparison {
         }
     }
 
-    /// States the circumstances behind the headline; `None` if the summaries do not show any.
-    #[must_use]
-    pub fn reason(&self, lang: Lang) -> Option<String> {
-        self.reason.as_ref().map(|reason| reason.sentence(lang))
+    /// The only fault that lasts exactly as long as the new outage, if the original has no outage with that cause.
+    fn stopping_fault(&self) -> Option<&Impairment> {
+        let mut own = self.focuses.iter().filter(|focus| !focus.is_of_original);
+        let period =
+            own.find_map(
+                |focus| if let Subject::Outage(period) = focus.subject { Some(period) } else { None },
+            )?;
+        let until = Some(period.until).filter(|until| *until < self.edited.end);
+        let mut faults =
+            self.edited.impairments.iter().filter(|fault| (fault.from, fault.until) == (period.from, until));
+        let is_new =
+            self.original.outages.iter().flat_map(Period::all).all(|old| old.cause.id() != period.cause.id());
+        faults.next().filter(|_| is_new && self.edited.shards.len() == 1 && faults.next().is_none())
     }
 
     fn clause(&self, aspect: &Difference, lang: Lang) -> String {
         let instead =
             |text: Text, before: u64, now: u64| text.with(lang, &[("before", &before), ("now", &now)]);
         if (aspect.topic(), aspect.effect) == (Topic::Outages, Effect::Worse)
-            && let Some(fault) = self.reason.as_ref().and_then(|reason| reason.stopping_fault(&self.original))
+            && !matches!(aspect.edited, Fact::InDoubt(_))
+            && let Some(fault) = self.stopping_fault()
         {
             let reads_fail = new_failures(&self.edited, &self.original).iter().any(|one| !one.is_write());
             let text = if reads_fail {

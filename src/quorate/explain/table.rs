@@ -1,14 +1,15 @@
 //! The rows of the table that compares an edited run with its original.
 
-use super::describe::{mean, ms, read_value, sequence};
+use super::describe::{listed, mean, ms, read_value, sequence};
+use super::diff::is_alike;
 use super::{Comparison, Difference, Effect, Fact};
-use crate::model::{Lang, Text, said};
+use crate::model::{Lang, Undecided, said};
 use crate::verdict::{Finding, Outcome, RunResult, RunSummary};
 
-/// The number of rows beyond which those that are zero in both runs are left out.
-const ROWS_WANTED: usize = 6;
+/// The number of rows that are shown where room is short.
+const MAIN_ROWS: usize = 2;
 
-/// One aspect of both runs.
+/// One aspect in which the runs differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Row {
@@ -18,95 +19,80 @@ pub struct Row {
     pub cells: [String; 2],
     /// Whether the edited run is better or worse. A small difference in time is neither.
     pub effect: Effect,
+    /// Whether the difference disappears with other seeds.
+    pub is_luck: bool,
     /// Whether it is one of the two rows that are shown where room is short.
     pub is_main: bool,
 }
 
 impl Comparison {
-    /// Returns the rows that apply to these runs.
+    /// Returns the rows whose values differ.
     #[must_use]
     pub fn rows(&self, lang: Lang) -> Vec<Row> {
         let row = |aspect: &Difference| {
-            let Difference { original, edited, effect, .. } = aspect;
-            let cells = [cell(original, &self.original, lang), cell(edited, &self.edited, lang)];
-            let effect = if cells[0] == cells[1] { Effect::Neither } else { *effect };
-            Some(Row { label: self.label(aspect)?.get(lang), cells, effect, is_main: false })
+            let cells =
+                [cell(&aspect.original, &self.original, lang), cell(&aspect.edited, &self.edited, lang)];
+            let label =
+                aspect.edited.traits().row.filter(|_| cells[0] != cells[1] && self.has_row(aspect))?;
+            Some(Row {
+                label: label.get(lang),
+                cells,
+                effect: aspect.effect,
+                is_luck: self.is_luck(aspect),
+                is_main: false,
+            })
         };
         let mut rows: Vec<(Row, &Difference)> =
             self.aspects.iter().filter_map(|aspect| Some((row(aspect)?, aspect))).collect();
         rows.sort_by_cached_key(|(_, aspect)| u64::from(!matches!(aspect.edited, Fact::Violation(_))));
-        let is_zero = |(row, aspect): &(Row, &Difference)| {
-            row.cells[0] == row.cells[1]
-                && aspect.edited.rank_and_cost().1 == Some(0)
-                && !matches!(
-                    aspect.edited,
-                    Fact::Violation(_) | Fact::CrashesTolerated(_) | Fact::FirstTry(_)
-                )
-        };
-        while let Some(index) = rows.iter().rposition(is_zero).filter(|_| rows.len() > ROWS_WANTED) {
-            rows.remove(index);
-        }
-        for _ in 0..2 {
+        for _ in 0..MAIN_ROWS {
             let others = rows.iter_mut().filter(|(row, _)| !row.is_main);
-            let main = others.min_by_key(|(row, aspect)| {
-                (!self.is_in_headline(aspect), row.effect == Effect::Neither, row.cells[0] == row.cells[1])
-            });
+            let main = others
+                .min_by_key(|(row, aspect)| (!self.is_in_headline(aspect), row.effect == Effect::Neither));
             main.into_iter().for_each(|(row, _)| row.is_main = true);
         }
         rows.into_iter().map(|(row, _)| row).collect()
+    }
+
+    /// Sums up the verdicts that are the same in both runs; `None` if all of them differ.
+    #[must_use]
+    pub fn unchanged(&self, lang: Lang) -> Option<String> {
+        let run = &self.edited;
+        let clause = |aspect: &Difference| {
+            let value = cell(&aspect.edited, run, lang);
+            (cell(&aspect.original, &self.original, lang) == value).then_some(())?;
+            Some(match &aspect.edited {
+                Fact::Violation(None) if value == said!(lang, "holds") => said!(lang, "safety holds"),
+                Fact::Violation(None) => said!(lang, "safety: {value}", value),
+                Fact::Lost(lost) if lost.is_empty() && run.detects_loss && !run.requests.is_empty() => {
+                    said!(lang, "no write is lost")
+                }
+                Fact::Stuck(Some(false)) => said!(lang, "not stuck"),
+                fact if fact.is_alarming() => fact.label(lang),
+                _ => return None,
+            })
+        };
+        let clauses: Vec<String> = self.aspects.iter().filter_map(clause).collect();
+        let facts = clauses.join(lang.marks().semicolon);
+        (!clauses.is_empty()).then(|| said!(lang, "Unchanged: {facts}.", facts))
     }
 
     fn is_in_headline(&self, aspect: &Difference) -> bool {
         [&self.cost, &self.gain, &self.remaining].into_iter().flatten().any(|named| named == aspect)
     }
 
-    /// The name of an aspect's row; `None` if it has no row.
-    fn label(&self, aspect: &Difference) -> Option<Text> {
-        let either = |test: fn(&RunSummary) -> bool| test(&self.original) || test(&self.edited);
-        let is_alarming = aspect.original.is_alarming() || aspect.edited.is_alarming();
-        let (label, applies) = match aspect.edited {
-            Fact::Violation(_) => (text!("Safety in this run"), true),
-            Fact::Lost(_) => (
-                text!("Acknowledged writes lost"),
-                either(|run| run.detects_loss && !run.requests.is_empty()),
-            ),
-            Fact::Stuck(_) => (text!("Stuck at the end"), true),
-            Fact::DisjointQuorums(_) => (text!("Quorums overlap"), is_alarming),
-            Fact::LoneForker(_) => (text!("Node that could fork the log"), is_alarming),
-            Fact::Stale(_) => {
-                (text!("Stale reads"), either(|run| run.requests.iter().any(|one| !one.is_write())))
+    /// Whether a difference is worth a row. Details that nearly every edit changes have one only if the headline names them.
+    fn has_row(&self, aspect: &Difference) -> bool {
+        let counts = [&self.original, &self.edited].map(|run| run.outages.len());
+        let is_clear = !is_alike(&aspect.original, &aspect.edited);
+        match aspect.edited {
+            _ if self.is_in_headline(aspect) => true,
+            Fact::Downtime(_) => is_clear && counts.iter().any(|count| *count > 1) && !counts.contains(&0),
+            Fact::StartUp(_) => is_clear,
+            ref fact => {
+                !matches!(fact, Fact::Point(..) | Fact::EndsInOutage(_) | Fact::Latency(_) | Fact::Leaders(_))
             }
-            Fact::Result(_) => (text!("Result"), either(|run| run.result.is_some())),
-            Fact::Point(point, _) => (point.name, false),
-            Fact::Read(_) => (text!("First read that differs"), true),
-            Fact::Conditional(..) => (text!("Conditional write takes effect"), true),
-            Fact::FirstTry(_) => (text!("Succeeded on first try"), either(|run| !run.requests.is_empty())),
-            Fact::EndsInOutage(_) => (text!("Outage at the end"), false),
-            Fact::Outage(_) => {
-                (text!("Longest outage"), either(|run| !run.requests.is_empty() || !run.outages.is_empty()))
-            }
-            Fact::Downtime(_) => (
-                text!("Total outage time"),
-                aspect.effect != Effect::Neither
-                    && either(|run| run.outages.len() > 1)
-                    && !either(|run| run.outages.is_empty()),
-            ),
-            Fact::StartUp(_) => (text!("Time to first leader"), aspect.effect != Effect::Neither),
-            Fact::CrashesTolerated(_) => (text!("Crashes tolerated"), true),
-            Fact::Latency(_) => (text!("Slowest successful request"), false),
-            Fact::Convergence(_) => (text!("Time to converge"), true),
-            Fact::SmallestQuorum(_) => (text!("Nodes in smallest quorum"), true),
-            Fact::ByzantineWeightTolerated(_) => {
-                (text!("Byzantine weight tolerated"), aspect.original != aspect.edited)
-            }
-            Fact::Leaders(_) => (text!("Leaders"), false),
-            Fact::Undecided(_)
-            | Fact::Unconfirmed(_)
-            | Fact::Refused(_)
-            | Fact::TimedOut(_)
-            | Fact::AvailableSites(_) => return None,
-        };
-        (applies || self.is_in_headline(aspect)).then_some(label)
+        }
     }
 }
 
@@ -116,7 +102,11 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
     match fact {
         Fact::Violation(_) if run.verdict.outcome() <= Outcome::Unsafe => said!(lang, "violated"),
         Fact::Violation(_) if run.verdict.findings.iter().any(is_open) => said!(lang, "unknown"),
-        Fact::Violation(_) if !run.verdict.unchecked.is_empty() => said!(lang, "holds (partly checked)"),
+        Fact::Violation(_)
+            if run.verdict.unchecked.iter().any(|check| check.why.en != Undecided::NO_TIMERS.en) =>
+        {
+            said!(lang, "holds (partly checked)")
+        }
         Fact::Violation(_) => said!(lang, "holds"),
         Fact::Lost(values) => values.len().to_string(),
         Fact::Stuck(None) => said!(lang, "unknown"),
@@ -127,6 +117,7 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         | Fact::Point(_, is_so) => yes_or_no(*is_so),
         Fact::Read(value) => read_value(value, lang),
         Fact::DisjointQuorums(harm) => yes_or_no(harm.is_none()),
+        Fact::InDoubt(nodes) if !nodes.is_empty() => listed(*nodes, lang),
         Fact::LoneForker(Some(node)) => node.to_string(),
         Fact::Stale(requests)
         | Fact::Unconfirmed(requests)
@@ -138,6 +129,7 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         Fact::LoneForker(None)
         | Fact::Result(None | Some(RunResult::Holders(_)))
         | Fact::Leaders(_)
+        | Fact::InDoubt(_)
         | Fact::Outage(None) => said!(lang, "none"),
         Fact::Result(Some(RunResult::Chosen(value))) => format!("“{value}”"),
         Fact::Result(Some(RunResult::Committed)) => said!(lang, "commit"),

@@ -8,6 +8,7 @@ use super::control::{Field, LISTED_MAX};
 use crate::scenario::{Scenario, Words, words};
 use crate::sim::{Cluster, Progress};
 use crate::sweep::RangeSearch;
+use crate::verdict::Service;
 use std::ops::Range;
 
 /// The work between two returns of [`BarSearch::advance`], in the unit of [`Cluster::advance`].
@@ -56,7 +57,7 @@ impl<'a> BarSearch<'a> {
         if let Some(mut coarse) = self.coarse.take() {
             if coarse.advance() { self.coarse = Some(coarse) } else { self.plan(&coarse) }
         } else if let Some((index, scenario, mut run)) = self.running.take() {
-            if run.advance(SLICE) == Progress::Running {
+            if Service::advance_with(&mut *run, SLICE) == Progress::Running {
                 self.running = Some((index, scenario, run));
             } else {
                 let statement = self.figure.statement(&scenario, &*run);

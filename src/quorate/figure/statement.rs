@@ -1,6 +1,7 @@
 //! Sums up one run in one sentence, from its [`RunSummary`]. The worst fact comes first.
 
-use crate::explain::{self, Fact, configuration_facts, facts, ms};
+use crate::cause::Cause;
+use crate::explain::{self, Fact, Tone, configuration_facts, facts, ms};
 use crate::model::{Lang, NodeSet, OutageCause, Span, Time};
 use crate::scenario::{Scenario, Words, words};
 use crate::sim::{Cluster, Kind};
@@ -10,11 +11,11 @@ use crate::view::names;
 /// The longest evidence of a violation that fits below a diagram on a phone, in characters.
 const WITNESS_MAX: usize = 130;
 
-const GOOD: &str = "tone-good";
-const PLAIN: &str = "tone-plain";
-const MILD: &str = "tone-mild";
-const WARN: &str = "tone-warn";
-const BAD: &str = "tone-bad";
+const GOOD: &str = Tone::Good.class();
+const PLAIN: &str = Tone::Plain.class();
+const MILD: &str = Tone::Mild.class();
+const WARN: &str = Tone::Warn.class();
+const BAD: &str = Tone::Bad.class();
 
 /// What a figure says about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -271,6 +272,11 @@ impl Run<'_> {
             return Some(Statement { sentence, label: words!("leader cannot commit"), at, tone });
         }
         let cause = if outage.end_event.is_some() { outage.cause() } else { cause };
+        // That a leader is missing for ever, or that requests fail, is no reason yet. The round that keeps failing has it.
+        let is_vague = outage.end_event.is_none()
+            && matches!(cause.without_elections(), OutageCause::NoLeader | OutageCause::Other);
+        let failure =
+            is_vague.then(|| Cause::of_outage(self.scenario, self.cluster, at)?.failure.clone()).flatten();
         let cause = Words::each(|lang| explain::cause(cause, lang));
         let what = match (summary.shards.len(), self.scenario.sites.len()) {
             (2.., _) => words!("writes to one shard stop"),
@@ -282,7 +288,10 @@ impl Run<'_> {
                 words!("not yet resumed"),
                 words!("the run ends during a temporary outage, in which {cause}", cause),
             ),
-            None => (words!("writes stop"), words!("{what} because {cause}", what, cause)),
+            None => match failure {
+                Some(failure) => (words!("writes stop"), words!("{what}: {failure}", what, failure)),
+                None => (words!("writes stop"), words!("{what} because {cause}", what, cause)),
+            },
             Some(_) if summary.is_stuck() => (words!("stuck"), clause(&Fact::Stuck(Some(true)))),
             Some(_) => (
                 words!("outage"),

@@ -169,6 +169,11 @@ impl Round {
         self.askers.iter().next().filter(|_| self.askers.len() == 1)
     }
 
+    /// The values of the facts that tell the rounds of one asker apart, as far as they are known.
+    pub(crate) const fn subject(&self) -> Subject {
+        self.subject
+    }
+
     /// Whether each receiver has its own tally.
     #[must_use]
     pub fn is_all_to_all(&self) -> bool {

@@ -6,7 +6,7 @@ use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Record, Sieve, Trace};
 use crate::tell::{replayed_max, won};
-use crate::verdict::{RunSummary, Verdict};
+use crate::verdict::{RunSummary, Service, Verdict};
 use crate::view::{Badge, TallyRing};
 use std::rc::Rc;
 
@@ -114,9 +114,9 @@ impl Lab {
             None if self.progress == Progress::Running => &mut self.run,
             None => return Computed::Nothing,
         };
-        let mut progress = run.advance(SLICE);
+        let mut progress = Service::advance_with(&mut **run, SLICE);
         while progress == Progress::Running && in_time() {
-            progress = run.advance(SLICE);
+            progress = Service::advance_with(&mut **run, SLICE);
         }
         if progress == Progress::Running {
             return Computed::More;

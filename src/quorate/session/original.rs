@@ -6,11 +6,13 @@ use super::changes::Scope;
 use super::edit::Now;
 use super::fitting::changed;
 use super::{Action, Edit, Lab, SLICE, Selection, Session, Side};
-use crate::explain::Comparison;
+use crate::cause::{self, Cause};
+use crate::explain::{Comparison, Luck};
+use crate::model::sliced::Sliced;
 use crate::model::{Lang, Time};
-use crate::scenario::{Deviation, Parameter, Refusal, Scenario, View, Words, from_json, to_json};
+use crate::scenario::{Deviation, Parameter, Refusal, Scenario, View, Words, from_json, is_short, to_json};
 use crate::sim::{Cluster, Progress};
-use crate::verdict::RunSummary;
+use crate::verdict::{RunSummary, Service};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -30,6 +32,18 @@ pub struct WhatChanged {
     pub headline: Words,
     /// The view that shows what the headline is about.
     pub view: View,
+    /// The reason for the headline. While it is pending, this is still the reason for the previous one.
+    pub cause: Rc<Cause>,
+    /// Whether the reason is still being computed.
+    pub is_pending: bool,
+}
+
+impl WhatChanged {
+    /// The same with another comparison of its runs.
+    fn with(self, comparison: Comparison) -> Self {
+        let view = if comparison.is_about_overlap() { View::Quorums } else { View::Scene };
+        Self { headline: Words::each(|lang| comparison.headline(lang)), view, comparison, ..self }
+    }
 }
 
 /// The original of a lab.
@@ -40,6 +54,8 @@ struct Original {
     /// Its run, while that is being computed.
     run: Option<Box<dyn Cluster>>,
     summary: Option<Arc<RunSummary>>,
+    /// The search for the cause of the latest comparison.
+    inquiry: Option<Sliced<(Luck, Cause)>>,
 }
 
 impl Original {
@@ -49,6 +65,28 @@ impl Original {
             self.scenario = Rc::new(self.scenario.with_names(run.trace()));
         }
         self.summary = Some(RunSummary::of(run));
+    }
+
+    /// Computes the cause of a comparison while there is time, and returns the comparison with it once it is known.
+    fn continue_inquiry(
+        &mut self,
+        inquiry: Option<Sliced<(Luck, Cause)>>,
+        known: &Rc<WhatChanged>,
+        in_time: &mut dyn FnMut() -> bool,
+    ) -> Rc<WhatChanged> {
+        self.inquiry = inquiry;
+        while let Some(inquiry) = &mut self.inquiry {
+            if let Some((luck, cause)) = inquiry.advance() {
+                self.inquiry = None;
+                let Comparison { original, edited, .. } = known.comparison.clone();
+                let explained =
+                    WhatChanged { cause: Rc::new(cause), is_pending: false, ..WhatChanged::clone(known) };
+                return Rc::new(explained.with(Comparison::with_luck(original, edited, &luck)));
+            } else if !in_time() {
+                break;
+            }
+        }
+        Rc::clone(known)
     }
 }
 
@@ -69,8 +107,12 @@ pub(super) struct Comparisons {
 }
 
 impl Comparisons {
-    /// Whether an original is being computed.
+    /// Whether an original or a cause is being computed.
     pub(super) fn has_work(&self) -> bool {
+        self.awaits_original() || self.originals.iter().flatten().any(|original| original.inquiry.is_some())
+    }
+
+    fn awaits_original(&self) -> bool {
         self.originals.iter().flatten().any(|original| original.run.is_some())
     }
 
@@ -152,6 +194,7 @@ impl Session {
                     scenario: Rc::new(scenario),
                     run: None,
                     summary: None,
+                    inquiry: None,
                 })
             },
         )
@@ -163,7 +206,8 @@ impl Session {
         original: &mut Original,
         in_time: &mut dyn FnMut() -> bool,
     ) -> Option<Rc<WhatChanged>> {
-        let (lab, run): (&Lab, _) = (self.lab(side)?, original.run.take());
+        let (run, inquiry) = (original.run.take(), original.inquiry.take());
+        let lab: &Lab = self.lab(side)?;
         let known = self.comparisons.results[side as usize].clone();
         let known = known.filter(|known| {
             original.summary.as_ref().is_some_and(|own| Arc::ptr_eq(own, &known.comparison.original))
@@ -177,7 +221,7 @@ impl Session {
         if original.summary.is_none() {
             let mut run = run
                 .or_else(|| self.edits(&original.scenario, &lab.scenario).map(|_| original.scenario.run()))?;
-            while run.advance(SLICE) == Progress::Running {
+            while Service::advance_with(&mut *run, SLICE) == Progress::Running {
                 if !in_time() {
                     original.run = Some(run);
                     return None;
@@ -186,21 +230,38 @@ impl Session {
             original.finish(&*run);
         }
         let (resized, edits) = self.edits(&original.scenario, &lab.scenario)?;
-        if known
-            .as_ref()
-            .is_some_and(|known| Rc::ptr_eq(&known.edited, &lab.scenario) && known.edits == edits)
+        let is_current =
+            |known: &&Rc<WhatChanged>| Rc::ptr_eq(&known.edited, &lab.scenario) && known.edits == edits;
+        if let Some(known) =
+            known.as_ref().filter(is_current).filter(|known| !known.is_pending || inquiry.is_some())
         {
-            return known;
+            return Some(original.continue_inquiry(inquiry, known, in_time));
         }
-        let comparison = Comparison::new(original.summary.clone()?, RunSummary::of(lab.run()));
-        Some(Rc::new(WhatChanged {
-            original: Rc::new(resized),
-            edited: Rc::clone(&lab.scenario),
+        // The headline keeps what was luck a moment ago, so that it does not flicker while a control is dragged.
+        let (luck, cause) =
+            known.map(|known| (known.comparison.luck.clone(), Rc::clone(&known.cause))).unwrap_or_default();
+        let is_pending = is_short(lab.run()) && !lab.scenario.has_script();
+        let luck = if is_pending { luck } else { Luck::default() };
+        let comparison = Comparison::with_luck(original.summary.clone()?, RunSummary::of(lab.run()), &luck);
+        let edited = Rc::clone(&lab.scenario);
+        let cause =
+            if is_pending { cause } else { Rc::new(Cause::of_edited(&comparison, &edited, lab.run())) };
+        original.inquiry = is_pending.then(|| {
+            let (original, edited) = (Rc::clone(&original.scenario), Rc::clone(&edited));
+            cause::inquire(cause::Edit { original, edited, comparison: comparison.clone() })
+        });
+        let (original, headline, view) = (Rc::new(resized), Words::default(), View::Scene);
+        let changed = WhatChanged {
+            original,
+            edited,
             edits,
-            headline: Words::each(|lang| comparison.headline(lang)),
-            view: if comparison.is_about_overlap() { View::Quorums } else { View::Scene },
-            comparison,
-        }))
+            comparison: comparison.clone(),
+            headline,
+            view,
+            cause,
+            is_pending,
+        };
+        Some(Rc::new(changed.with(comparison)))
     }
 
     /// The edits, if there are any, and the original that they refer to. What follows from another number of nodes is a part of
@@ -262,7 +323,7 @@ fn update(session: &mut Session, in_time: &mut dyn FnMut() -> bool) {
             (original, result);
     }
     session.changed.progress = true;
-    if session.computing().is_some() || session.comparisons.has_work() {
+    if session.computing().is_some() || session.comparisons.awaits_original() {
         return;
     }
     // The playhead stays in the workbench, and beside the open menu of a node.

@@ -1,7 +1,8 @@
 //! Compares several protocols under the same scenario.
 
 use super::{Report, Work};
-use crate::compare::{Comparison, Figures};
+use crate::compare::{Comparison, Downtime, Figures};
+use crate::model::sliced::Sliced;
 use crate::scenario::{Words, from_json, words};
 use serde::{Deserialize, Serialize};
 
@@ -37,19 +38,44 @@ pub(super) fn begin(order: &CompareOrder) -> Result<Box<dyn Work>, Words> {
         let unknown = || words!("Unknown protocol “{name}”.", name);
         entries.push(scenario.comparable().into_iter().find(|entry| entry.id == name).ok_or_else(unknown)?);
     }
-    Ok(Box::new(Comparison::new(&scenario, &entries)))
+    Ok(Box::new(Comparing {
+        comparison: Comparison::new(&scenario, &entries),
+        downtimes: Vec::new(),
+        repeating: None,
+    }))
 }
 
-impl Work for Comparison {
+/// A comparison, in which each run is followed by those that find its downtime.
+struct Comparing {
+    comparison: Comparison,
+    downtimes: Vec<Downtime>,
+    repeating: Option<Sliced<Downtime>>,
+}
+
+impl Work for Comparing {
     fn advance(&mut self) -> bool {
-        Self::advance(self, SLICE)
+        let Self { comparison, downtimes, repeating } = self;
+        if let Some(mut work) = repeating.take() {
+            match work.advance() {
+                Some(downtime) => downtimes.push(downtime),
+                None => *repeating = Some(work),
+            }
+        } else {
+            comparison
+                .advance_with(SLICE, &mut |scenario, run| *repeating = Some(Downtime::of(scenario, run)));
+        }
+        downtimes.len() < comparison.rows().len()
     }
 
     fn report(&self) -> Report {
         let row = |row: &crate::compare::Row| (row.entry.spec.id.to_owned(), row.figures.clone());
         Report::Compare(CompareReport {
-            part: (self.part() * 1e3) as u16,
-            rows: self.rows().iter().map(row).collect(),
+            part: (self.comparison.part() * 1e3) as u16,
+            rows: self.comparison.rows().iter().map(row).collect(),
         })
+    }
+
+    fn downtimes(&self) -> &[Downtime] {
+        &self.downtimes
     }
 }

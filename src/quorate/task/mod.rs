@@ -103,6 +103,10 @@ trait Work {
     fn advance(&mut self) -> bool;
     /// The progress or the result so far.
     fn report(&self) -> Report;
+    /// The downtimes of a comparison, as far as they are known.
+    fn downtimes(&self) -> &[crate::compare::Downtime] {
+        &[]
+    }
 }
 
 /// An order that is being carried out.
@@ -135,6 +139,13 @@ impl Task {
     #[must_use]
     pub fn report(&self) -> Report {
         self.0.report()
+    }
+
+    /// The downtime of each row of a comparison, as far as it is known. [`CompareReport`] cannot gain fields.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn downtimes(&self) -> &[crate::compare::Downtime] {
+        self.0.downtimes()
     }
 }
 

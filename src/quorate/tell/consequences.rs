@@ -3,11 +3,13 @@
 //! A consequence belongs to an event, and is added to the caption of that event's main record.
 
 use super::{Said, Stop, TELLINGS};
+use crate::cause::Cause;
 use crate::check::Service;
 use crate::explain;
 use crate::model::{Lang, Notice, OutageCause, Time, said};
-use crate::sim::{Cluster, FaultKind, Kind, Record, Sieve};
-use crate::verdict::{Finding, Outage, OutagePhase, Request, RunSummary};
+use crate::scenario::Scenario;
+use crate::sim::{Cluster, Detail, FaultKind, Kind, Record, Sieve};
+use crate::verdict::{Connectivity, Finding, Outage, OutagePhase, Request, RunSummary};
 use crate::view::{self, Caption, Mood, names};
 use std::collections::BTreeSet;
 
@@ -39,7 +41,12 @@ pub(super) fn stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
     // Without the release, the next holder would seem to share the lock.
     let holders =
         summary.lock_holders.iter().filter(|tenure| existing.iter().any(|stop| stop.event == tenure.from.1));
-    events.extend(holders.filter_map(|tenure| Some(tenure.until?.1)));
+    let ends = holders.filter_map(|tenure| Some((tenure.node, tenure.until?.1)));
+    // A lease that expires unnoticed has no event of its own.
+    events.extend(
+        ends.filter(|(node, event)| run.trace().event(*event).iter().any(|own| own.node == *node))
+            .map(|(_, event)| event),
+    );
     let steps = run.violations().iter().map(|violation| violation.event);
     events.extend(
         steps.filter(|event| main_record(*event, run).is_some_and(|(_, record)| is_narrated(record, run))),
@@ -144,7 +151,8 @@ fn losses(summary: &RunSummary) -> impl Iterator<Item = &Request> {
 /// The event in which a client gets the reply to a write.
 fn acknowledgement(write: &Request, run: &dyn Cluster) -> Option<u32> {
     let (trace, at, id) = (run.trace(), write.ended()?, write.operation.command.request);
-    let is_own = &mut |_, record: &Record| matches!(record.detail(), crate::sim::Detail::Return { request, .. } if request == id);
+    let is_own =
+        &mut |_, record: &Record| matches!(record.detail(), Detail::Return { request, .. } if request == id);
     Some(trace.event_of(trace.last(0..trace.after(at), &Sieve::of(&[Kind::Return]), is_own)?))
 }
 
@@ -160,7 +168,13 @@ fn main_record(event: u32, run: &dyn Cluster) -> Option<(usize, &Record)> {
 }
 
 /// Adds the consequences of an event to the caption of the record at an index, if that is the event's main record.
-pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lang: Lang) {
+pub(super) fn add_to(
+    caption: &mut Caption,
+    index: usize,
+    scenario: &Scenario,
+    run: &dyn Cluster,
+    lang: Lang,
+) {
     let (Some(summary), event) = (RunSummary::finished(run), run.trace().event_of(index)) else { return };
     let Some((_, record)) = main_record(event, run).filter(|(main, _)| *main == index) else { return };
     let (mut text, mut small) = (Vec::new(), Vec::new());
@@ -177,6 +191,9 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
                 Some(_) => said!(lang, "The outage lasts {ms} ms.", ms = length_ms(outage)),
                 None => said!(lang, "The outage lasts until the end of the run."),
             });
+            // The end of the run explains an outage that lasts until then.
+            let cause = outage.end_event.and_then(|_| Cause::of_outage(scenario, run, phase.from.0));
+            small.extend(cause.and_then(|cause| cause.failing_round(lang)));
         } else if outage.end_event == Some(event) {
             text.push(recovery(outage, run, lang));
         }
@@ -190,6 +207,9 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
             value
         ));
     }
+    if text.is_empty() {
+        small.extend(margin(&summary, event, run, lang));
+    }
     if is_narrated(record, run) || text.is_empty() {
         text.insert(0, std::mem::take(&mut caption.text));
         small.extend(repeats(index, record, run, lang));
@@ -199,6 +219,19 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
     caption.text = text.join(lang.marks().space);
     let parts = [small.join(lang.marks().space), std::mem::take(&mut caption.small)];
     caption.small = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ");
+}
+
+/// Says why writes continue, if an event begins a fault that takes votes away and causes no outage.
+fn margin(summary: &RunSummary, event: u32, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    let first = run.trace().event(event).first()?;
+    let Detail::Fault { which, opens: true } = first.detail() else { return None };
+    let state = Connectivity::at(run, !summary.leaders.is_empty(), first.at());
+    let (votes, needed, total) =
+        state.margin().filter(|_| !summary.outages.iter().any(|outage| outage.covers(first.at())))?;
+    let takes_votes = state.without(which).margin().is_some_and(|(before, ..)| before > votes);
+    takes_votes.then(|| {
+        said!(lang, "{votes} of {total} votes remain, and a quorum needs {needed}.", votes, total, needed)
+    })
 }
 
 /// Says how often a step is repeated after the last time that it is narrated as routine.
@@ -223,7 +256,7 @@ fn repeats(index: usize, record: &Record, run: &dyn Cluster, lang: Lang) -> Opti
 }
 
 /// Adds to the caption of the end what has been lost or violated, and whether the cluster is stuck.
-pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
+pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn Cluster, lang: Lang) {
     let Some(summary) = RunSummary::finished(run) else { return };
     let (lost, mut sentences) = (summary.lost_values(), vec![std::mem::take(&mut caption.text)]);
     let (count, values) = (lost.len(), explain::values(&lost, LOSSES_MAX, lang));
@@ -250,14 +283,6 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
     }
     let is_out = summary.ends_in_outage();
     sentences.extend(match summary.service {
-        Service::Stuck
-            if !is_out && findings.contains(&Finding::NoService) && !summary.requests.is_empty() =>
-        {
-            Some(said!(
-                lang,
-                "The cluster is stuck. Even if the run continued, some requests would not succeed."
-            ))
-        }
         Service::Stuck => Some(said!(
             lang,
             "The cluster is stuck. Even if the run continued, it would not recover before the deadline."
@@ -270,15 +295,24 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
             Some(said!(lang, "The simulation stopped early because the run became too large."))
         }
         Service::Undecided => Some(said!(lang, "It is not known whether the cluster recovers.")),
-        Service::Serving if is_out => {
-            Some(said!(lang, "The cluster is not stuck. If the run continued, a write would succeed again."))
-        }
+        Service::Serving if is_out => Some(match summary.recovery_time {
+            Some(time) => said!(
+                lang,
+                "The cluster is not stuck. If the run continued, a write would succeed again within {time}.",
+                time = explain::duration(time, lang)
+            ),
+            None => {
+                said!(lang, "The cluster is not stuck. If the run continued, a write would succeed again.")
+            }
+        }),
         Service::Serving if summary.verdict.failure().is_none() && !faults.is_empty() => {
             Some(said!(lang, "The cluster is not stuck."))
         }
         Service::Serving | Service::Untested => None,
     });
     caption.text = sentences.join(lang.marks().space);
+    let cause = Cause::of_outage(scenario, run, summary.end).map(|cause| cause.text(lang));
+    caption.small = cause.unwrap_or_default();
     if summary.verdict.failure().is_some() {
         caption.mood = Mood::Broken;
     }

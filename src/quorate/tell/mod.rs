@@ -7,6 +7,7 @@
 
 crate::model::translations!(crate::tell);
 
+mod acts;
 mod causes;
 mod consequences;
 mod failure;
@@ -52,7 +53,8 @@ struct Later {
     plain_outages: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
     record: fn(&mut Caption, usize, &Scenario, &dyn Cluster, Lang),
     consequences: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
-    ending: fn(&mut Caption, &dyn Cluster, Lang),
+    ending: fn(&mut Caption, &Scenario, &dyn Cluster, Lang),
+    acts: fn(&dyn Cluster) -> Vec<Stop>,
     missed: fn(&Stuck, &dyn Cluster, Lang) -> Caption,
 }
 
@@ -63,7 +65,8 @@ impl Functions for Later {
         },
         plain: |place, scenario, run, lang| {
             let record = run.trace().records().get(place)?;
-            let text = plain::of_named_client(record, scenario, run, lang)
+            let text = acts::sentence(record, run, lang)
+                .or_else(|| plain::of_named_client(record, scenario, run, lang))
                 .unwrap_or_else(|| plain::sentence(record, run, lang));
             let plain = |text| Caption { text, ..Caption::default() };
             Some(match scenario.script() {
@@ -74,10 +77,11 @@ impl Functions for Later {
         plain_outages: consequences::plain_stops,
         record: |caption, index, scenario, run, lang| match row::is_row(scenario) {
             true => row::count_crashes(caption, &run.trace().records()[index], run, lang),
-            false => consequences::add_to(caption, index, run, lang),
+            false => consequences::add_to(caption, index, scenario, run, lang),
         },
         consequences: consequences::stops,
         ending: consequences::add_ending,
+        acts: |run| acts::stops(run.plan().interventions.iter(), run),
         missed: view::of_missed,
     };
 }
@@ -179,6 +183,10 @@ impl Tale {
         }
         own.extend(breaks(run).filter(|stop| stop.event > first).chain(ending));
         own.retain(|stop| is_wanted(story, &stops, stop));
+        // A manual action is told before what else its event has.
+        let acts =
+            LATER.get().filter(|_| story.is_empty()).map(|later| (later.acts)(run)).unwrap_or_default();
+        own.splice(..0, acts.into_iter().filter(|stop| stop.event >= first));
         // Beats come first, also of several stops at the same event.
         stops.extend(own);
         FAILURES.get().inspect(|late| (late.add_stops)(&mut stops, scenario, run));
@@ -201,16 +209,16 @@ impl Tale {
         Self::in_order(stops, run)
     }
 
-    /// Adds a stop for each message that the reader has dropped and each request that they have made.
+    /// Adds a stop for each of the reader's own manual actions.
     pub(crate) fn with_acts<'a>(
         mut self,
         acts: impl Iterator<Item = &'a Intervention>,
         run: &dyn Cluster,
     ) -> Self {
-        for stop in acts.filter_map(|act| plain::act(act, run)) {
+        for stop in acts::stops(acts, run) {
             // It is told before what else its event has.
             let place = self.stops.partition_point(|other| other.event < stop.event);
-            if self.stops.get(place) != Some(&stop) {
+            if !self.stops.contains(&stop) {
                 self.stops.insert(place, stop);
             }
         }
@@ -343,7 +351,7 @@ impl Stop {
             }
             Said::End => {
                 let mut caption = plain(END.get(lang), "");
-                LATER.get().inspect(|later| (later.ending)(&mut caption, run, lang));
+                LATER.get().inspect(|later| (later.ending)(&mut caption, scenario, run, lang));
                 caption
             }
         }

@@ -4,7 +4,7 @@
 use super::{Said, Stop, rank, role_before};
 use crate::model::{Lang, NodeId, Outcome, Spec, said};
 use crate::scenario::TOLD_MAX;
-use crate::sim::{Cluster, Detail, Intervention, Kind, Loss, Record, Sieve, Which};
+use crate::sim::{Cluster, Detail, Kind, Loss, Record, Sieve};
 use crate::view::{self, names};
 
 /// The lowest rank of a role that stands out most, such as a leader or the holder of a lock.
@@ -66,22 +66,6 @@ pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
     let at = run.end();
     stops.push(Stop { at, event: trace.events_until(at), said: Said::End });
     stops
-}
-
-/// The stop at which a message is dropped or a request is made by hand; `None` for other interventions, and if the run
-/// does not come to it.
-pub(super) fn act(act: &Intervention, run: &dyn Cluster) -> Option<Stop> {
-    let trace = run.trace();
-    let (sieve, at) = if let Intervention::Drop { message: Which::Named(name), at } = *act {
-        (Sieve::of(&[]).and(Kind::Vanish, Loss::Hand as u8).at(name.to), at)
-    } else if let Intervention::Propose { node, at, .. } = *act {
-        (Sieve::of(&[Kind::Call]).at(node), at)
-    } else {
-        return None;
-    };
-    let from = trace.records().partition_point(|record| record.at() < at);
-    let place = trace.first(from..from + TOLD_MAX, &sieve, &mut |_, _| true)?;
-    Some(Stop { at: trace.records()[place].at(), event: trace.event_of(place), said: Said::Plain(place) })
 }
 
 /// Lets the records in which a node takes a role of the first rank pass a sieve as well.

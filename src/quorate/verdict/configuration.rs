@@ -82,9 +82,16 @@ impl Configuration {
         Some(both.min()?.saturating_sub(rule.total().0 + 1))
     }
 
-    /// The weights of the nodes in each group.
-    pub(crate) fn weights(&self) -> impl Iterator<Item = &[u8]> {
-        self.rules.iter().map(Rule::weights)
+    /// The heaviest nodes that form a quorum, with their votes and those that are needed; `None` unless one threshold decides.
+    pub(crate) fn heaviest_quorum(&self) -> Option<(NodeSet, u32, u32)> {
+        let ((needed, _), rule) = self.threshold().zip(self.rules.first())?;
+        let mut nodes = NodeSet::EMPTY;
+        while rule.weight(nodes).0 < needed {
+            nodes.insert(
+                rule.voters().minus(nodes).iter().min_by_key(|node| u32::MAX - rule.weight_of(*node).0)?,
+            );
+        }
+        Some((nodes, rule.weight(nodes).0, needed))
     }
 
     /// Whether every phase needs all nodes, whatever their weights.

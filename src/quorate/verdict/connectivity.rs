@@ -1,7 +1,10 @@
 //! Follows the roles and links of a run, and says whether a shard could acknowledge a write at a moment.
 
-use crate::model::{Manner, NodeId, NodeSet, OutageCause, Rule, WritePath};
-use crate::sim::{Cluster, Detail, PathChange, Record, Weather};
+use crate::model::{Manner, NodeId, NodeSet, OutageCause, Rule, Time, WritePath};
+use crate::sim::{Cluster, Detail, Kind, PathChange, Reach, Record, Weather};
+
+/// The loss from which the links can explain that writes keep timing out, in parts per million.
+const LOSSY: u32 = 100_000;
 
 /// What is known of a node.
 #[derive(Clone)]
@@ -11,35 +14,55 @@ struct Node<'a> {
     epoch: u32,
     leads: bool,
     is_candidate: bool,
-    is_crashed: bool,
     /// The nodes that it can exchange messages with, itself included; none if it is down or paused.
     reach: NodeSet,
 }
 
+impl Node<'_> {
+    fn lacks_controllers(&self) -> bool {
+        let (controllers, needed) = self.path.controllers;
+        self.reach.and(controllers).len() < needed.into()
+    }
+}
+
 /// The state of all nodes after some records of a run.
-pub(super) struct Connectivity<'a> {
+#[derive(Clone)]
+pub(crate) struct Connectivity<'a> {
     run: &'a dyn Cluster,
     needs_leader: bool,
     nodes: Vec<Node<'a>>,
     faults: Weather,
-    is_reach_outdated: bool,
 }
 
 impl<'a> Connectivity<'a> {
     pub(super) fn new(run: &'a dyn Cluster, needs_leader: bool) -> Self {
         let (rule, count) = (run.rule(), run.rule().nodes());
-        let (epoch, leads, is_candidate, reach) = Default::default();
-        let node = Node { path: WritePath::NONE, rule, epoch, leads, is_candidate, is_crashed: true, reach };
-        Self {
-            run,
-            needs_leader,
-            nodes: vec![node; count],
-            faults: Weather::new(count),
-            is_reach_outdated: true,
-        }
+        let ((epoch, leads, is_candidate), reach) = (Default::default(), NodeSet::full(count));
+        let node = Node { path: WritePath::NONE, rule, epoch, leads, is_candidate, reach };
+        Self { run, needs_leader, nodes: vec![node; count], faults: Weather::new(count) }
     }
 
-    /// Applies the record of a fault, a crash, a start or a change of role.
+    /// The state at a time.
+    pub(crate) fn at(run: &'a dyn Cluster, needs_leader: bool, at: Time) -> Self {
+        let (trace, mut state) = (run.trace(), Self::new(run, needs_leader));
+        for index in trace.select(0..trace.after(at), &[Kind::Fault, Kind::Role], &[]) {
+            state.apply(&trace.records()[index]);
+        }
+        run.write_paths()
+            .iter()
+            .take_while(|change| change.at <= at)
+            .for_each(|change| state.set_path(change));
+        state
+    }
+
+    /// The same state without a fault of the plan.
+    pub(crate) fn without(mut self, fault: usize) -> Self {
+        self.faults.turn(&self.run.plan().faults, fault as u16, false);
+        self.update_reach();
+        self
+    }
+
+    /// Applies the record of a fault or a change of role.
     pub(super) fn apply(&mut self, record: &Record) {
         let (plan, node) = (self.run.plan(), &mut self.nodes[record.node.index()]);
         let detail = record.detail();
@@ -47,15 +70,11 @@ impl<'a> Connectivity<'a> {
             let role = self.run.spec().roles.get(usize::from(role));
             node.leads = leads && role.is_some_and(|role| role.is_office());
             (node.epoch, node.is_candidate) = (epoch, role.is_some_and(|role| role.rank == 1));
-            return;
-        }
-        self.is_reach_outdated = true;
-        if let Detail::Fault { which, opens } = detail {
-            if plan.manner(&plan.faults[which]) != Manner::Agent {
-                self.faults.turn(&plan.faults, which as u16, opens);
-            }
-        } else {
-            node.is_crashed = detail != Detail::Boot;
+        } else if let Detail::Fault { which, opens } = detail
+            && plan.manner(&plan.faults[which]) != Manner::Agent
+        {
+            self.faults.turn(&plan.faults, which as u16, opens);
+            self.update_reach();
         }
     }
 
@@ -65,25 +84,14 @@ impl<'a> Connectivity<'a> {
     }
 
     fn update_reach(&mut self) {
-        let (plan, faults) = (self.run.plan(), &self.faults);
-        let is_up =
-            |id: &NodeId| !self.nodes[id.index()].is_crashed && !faults.holds(&plan.faults, *id, false);
-        let up: NodeSet = NodeId::all(self.nodes.len()).filter(is_up).collect();
-        // Links that behave like TCP send again what is lost.
-        let is_silent = !plan.network.fifo && faults.loss_ppm() + plan.network.loss_ppm >= 1_000_000;
-        for (id, node) in NodeId::all(self.nodes.len()).zip(&mut self.nodes) {
-            let is_linked = |other: &NodeId| {
-                *other == id || !is_silent && !faults.cuts(id, *other) && !faults.cuts(*other, id)
-            };
-            node.reach = if up.contains(id) { up.iter().filter(is_linked).collect() } else { NodeSet::EMPTY };
-        }
+        let reach = Reach::new(self.run.plan(), &self.faults);
+        NodeId::all(self.nodes.len())
+            .zip(&mut self.nodes)
+            .for_each(|(id, node)| node.reach = reach.peers(id));
     }
 
     /// The reason why no node of a shard could acknowledge a write; `None` if one could.
-    pub(super) fn outage(&mut self, shard: NodeSet) -> Option<OutageCause> {
-        if std::mem::take(&mut self.is_reach_outdated) {
-            self.update_reach();
-        }
+    pub(crate) fn outage(&self, shard: NodeSet) -> Option<OutageCause> {
         let nodes = shard.iter().map(|id| &self.nodes[id.index()]);
         let servers = nodes.filter(|node| node.path.is_server && !node.reach.is_empty());
         if servers.clone().next().is_none() {
@@ -97,17 +105,22 @@ impl<'a> Connectivity<'a> {
             return lack.or(is_duel.then_some(OutageCause::CompetingProposers));
         }
         let leaders = servers.clone().filter(|node| node.leads).map(|leader| self.leader_lack(leader));
-        if let cause @ (None | Some(OutageCause::WaitingForReplica(_) | OutageCause::TooFewInSync { .. })) =
-            least(leaders.chain([Some(OutageCause::NoLeader)]))
+        if let cause @ (None
+        | Some(
+            OutageCause::WaitingForReplica(_)
+            | OutageCause::TooFewInSync { .. }
+            | OutageCause::ClientsCutOff(_),
+        )) = least(leaders.chain([Some(OutageCause::NoLeader)]))
         {
             return cause;
         }
         let as_successor = |node: &Node<'_>| {
-            let (controllers, needed) = node.path.controllers;
-            let is_cut_off = node.reach.and(controllers).len() < needed.into();
-            self.lack(node, node.reach, u8::MAX).or(is_cut_off.then_some(OutageCause::ControllerUnreachable))
+            self.lack(node, node.reach, u8::MAX)
+                .or(node.lacks_controllers().then_some(OutageCause::ControllerUnreachable))
         };
-        let is_electing = servers.clone().any(|node| node.is_candidate);
+        // A node that only asks for pre-votes has not left the epoch of a leader that is still running.
+        let led = servers.clone().filter(|node| node.leads).map(|leader| leader.epoch).max();
+        let is_electing = servers.clone().any(|node| node.is_candidate && Some(node.epoch) > led);
         least(servers.map(as_successor)).or(Some(if is_electing {
             OutageCause::Electing
         } else {
@@ -116,8 +129,7 @@ impl<'a> Connectivity<'a> {
     }
 
     /// The nodes that could acknowledge a write, each with the servers that it reaches.
-    pub(super) fn writers(&mut self) -> Vec<(NodeId, NodeSet)> {
-        self.update_reach();
+    pub(super) fn writers(&self) -> Vec<(NodeId, NodeSet)> {
         let can_write = |node: &Node<'_>| match self.needs_leader {
             true => node.leads && self.leader_lack(node).is_none(),
             false => self.lack(node, node.reach, u8::MAX).is_none(),
@@ -126,6 +138,46 @@ impl<'a> Connectivity<'a> {
         let up = nodes.filter(|(_, node)| node.path.is_server && !node.reach.is_empty());
         let servers: NodeSet = up.clone().map(|(id, _)| id).collect();
         up.filter(|(_, node)| can_write(node)).map(|(id, node)| (id, node.reach.and(servers))).collect()
+    }
+
+    /// The servers that reach a node of each shard that could acknowledge a write.
+    pub(super) fn served(&self, shards: &[NodeSet]) -> NodeSet {
+        let writers = self.writers();
+        let of_shard = |shard: &NodeSet| {
+            let own = writers.iter().filter(|(node, _)| shard.contains(*node));
+            own.fold(NodeSet::EMPTY, |all, (_, reach)| all.or(*reach))
+        };
+        shards.iter().map(of_shard).fold(NodeSet::full(self.nodes.len()), NodeSet::and)
+    }
+
+    /// The votes that a node which could acknowledge a write reaches, the votes that it needs, and the total. Of several such
+    /// nodes, it is the one that misses most. `None` unless votes decide.
+    pub(crate) fn margin(&self) -> Option<(u32, u32, u32)> {
+        let of_writer = |(id, _): (NodeId, NodeSet)| {
+            let Node { path, rule, reach, .. } = &self.nodes[id.index()];
+            let phase = (0..rule.phases().min(8)).rfind(|phase| path.phases >> phase & 1 == 1)?;
+            let (votes, needed) =
+                rule.other(phase).is_none().then(|| rule.count(phase, reach.and(path.voters)))?;
+            Some((votes.0, needed.0, rule.weight(path.voters.and(rule.voters())).0))
+        };
+        self.writers().into_iter().filter_map(of_writer).min()
+    }
+
+    /// What can make writes fail although each shard has a node that reaches all that it needs.
+    pub(crate) fn hindrance(&self, shards: &[NodeSet]) -> Option<OutageCause> {
+        let (reach, writers) = (Reach::new(self.run.plan(), &self.faults), self.writers());
+        let is_orphaned = |(node, _): &(NodeId, NodeSet)| self.nodes[node.index()].lacks_controllers();
+        if shards.len() > 1 && !writers.is_empty() && self.served(shards).is_empty() {
+            Some(OutageCause::ShardsApart)
+        } else if !writers.is_empty() && writers.iter().all(is_orphaned) {
+            Some(OutageCause::ControllerUnreachable)
+        } else if let Some(round_trip) =
+            reach.slow_round_trip(writers.iter().map(|(node, _)| *node).collect())
+        {
+            Some(OutageCause::SlowLinks(round_trip))
+        } else {
+            (reach.loss_ppm() >= LOSSY).then(|| OutageCause::LossyLinks(reach.loss_ppm()))
+        }
     }
 
     /// Whether the links between a node and all of the `others` are cut.
@@ -143,7 +195,8 @@ impl<'a> Connectivity<'a> {
 
     /// What a node lacks on its write path, if it needs some `phases` and counts only some `voters`.
     fn lack(&self, node: &Node<'_>, voters: NodeSet, phases: u8) -> Option<OutageCause> {
-        let WritePath { coordinator, participants, replicas: (replicas, copies), obstacle, .. } = node.path;
+        let WritePath { coordinator, participants, replicas: (replicas, copies), clients, obstacle, .. } =
+            node.path;
         let (rule, voters) = (node.rule, voters.and(node.path.voters));
         let mut phases =
             (0..rule.phases().min(8)).filter(|phase| (phases & node.path.phases) >> phase & 1 == 1);
@@ -167,6 +220,8 @@ impl<'a> Connectivity<'a> {
         obstacle
             .filter(|cause| *cause != OutageCause::CompetingProposers)
             .or(missing.map(OutageCause::WaitingForReplica))
+            .or((!clients.is_empty() && clients.and(reach).is_empty())
+                .then_some(OutageCause::ClientsCutOff(clients)))
     }
 }
 
@@ -174,7 +229,7 @@ impl<'a> Connectivity<'a> {
 fn least(lacks: impl Iterator<Item = Option<OutageCause>>) -> Option<OutageCause> {
     let distance = |cause: &OutageCause| match cause {
         OutageCause::WaitingForReplica(missing) => (0, missing.len() as u32),
-        OutageCause::TooFewInSync { .. } => (1, 0),
+        OutageCause::TooFewInSync { .. } | OutageCause::ClientsCutOff(_) => (1, 0),
         OutageCause::NoQuorum(votes) => {
             (3, votes.map_or(0, |(have, needed)| needed.0.saturating_sub(have.0)))
         }
@@ -184,6 +239,9 @@ fn least(lacks: impl Iterator<Item = Option<OutageCause>>) -> Option<OutageCause
         | OutageCause::CompetingProposers
         | OutageCause::BlockedOnCoordinator(_)
         | OutageCause::ControllerUnreachable
+        | OutageCause::ShardsApart
+        | OutageCause::SlowLinks(_)
+        | OutageCause::LossyLinks(_)
         | OutageCause::Other => (2, 0),
     };
     lacks.collect::<Option<Vec<_>>>()?.into_iter().min_by_key(distance)

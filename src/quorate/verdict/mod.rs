@@ -15,6 +15,7 @@ mod tenures;
 
 pub use crate::check::Service;
 pub use configuration::{Configuration, Gap};
+pub(crate) use connectivity::Connectivity;
 pub use impairments::{Impairment, ImpairmentKind};
 pub use outages::{Outage, OutagePhase};
 pub(crate) use peak::Peak;
@@ -23,7 +24,7 @@ pub use summary::{RunResult, RunSummary};
 pub use tenures::Tenure;
 
 use crate::check::{all_left_behind, is_stuck};
-use crate::model::{Lang, NodeSet, PropertyWord, Standing, Time, Undecided, said};
+use crate::model::{Lang, NodeSet, PropertyWord, Standing, Text, Time, Undecided};
 use crate::sim::Cluster;
 use serde::{Deserialize, Serialize};
 
@@ -149,8 +150,7 @@ impl Verdict {
                 findings.push(Finding::Undecided(doubt.property, doubt.from.0));
             }
         }
-        let unchecked = run.undecided().iter().copied().filter(Undecided::is_skipped).collect();
-        Self { findings, behind: all_left_behind(run), unchecked }
+        Self { findings, behind: all_left_behind(run), unchecked: unchecked(run) }
     }
 
     /// The outcome of the worst finding.
@@ -166,18 +166,40 @@ impl Verdict {
     }
 }
 
-/// Says that the properties with these names were not checked, and why; `None` if there are none.
+/// The checks that do not apply to a run: those that a Byzantine node rules out, and missed deadlines while timers only fire
+/// manually.
+#[must_use]
+pub fn unchecked(run: &dyn Cluster) -> Vec<Undecided> {
+    let missed = run.stuck().iter().filter(|_| run.plan().timers_by_hand);
+    let skipped = run.undecided().iter().copied().filter(Undecided::is_skipped);
+    skipped.chain(missed.map(|missed| Undecided::without_timers(missed.property))).collect()
+}
+
+/// Says which properties were not checked, and why; `None` if there are none. Each check is its name and the English reason.
 #[doc(hidden)]
 #[must_use]
-pub fn not_checked(names: &[&str], lang: Lang) -> Option<String> {
-    let quoted: Vec<String> = names.iter().map(|name| format!("“{name}”")).collect();
-    let names = quoted.join(lang.marks().list);
-    (!quoted.is_empty()).then(|| {
-        said!(
-            lang,
-            "Not checked: {names}. Checking requires the true state of every node, but this run has a \
-             Byzantine node.",
-            names
-        )
-    })
+pub fn not_checked<'a>(checks: impl IntoIterator<Item = (&'a str, &'a str)>, lang: Lang) -> Option<String> {
+    let checks = std::collections::BTreeSet::from_iter(checks);
+    let (manual, byzantine): (Vec<_>, Vec<_>) =
+        checks.into_iter().partition(|(_, why)| *why == Undecided::NO_TIMERS.en);
+    let sentence = |(checks, text): (Vec<(&str, &str)>, Text)| {
+        let names =
+            Vec::from_iter(checks.iter().map(|(name, _)| format!("“{name}”"))).join(lang.marks().list);
+        (!checks.is_empty()).then(|| text.with(lang, &[("names", &names)]))
+    };
+    let groups = [
+        (
+            byzantine,
+            text!(
+                "Not checked: {names}. Checking requires the true state of every node, but this run has a Byzantine node."
+            ),
+        ),
+        (
+            manual,
+            text!(
+                "Not checked: {names}. Timers only fire manually in this run, so a missed deadline says nothing about the protocol."
+            ),
+        ),
+    ];
+    groups.into_iter().filter_map(sentence).reduce(|one, other| one + lang.marks().space + &other)
 }

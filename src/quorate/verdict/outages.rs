@@ -1,7 +1,7 @@
 //! Finds the intervals in which no node of a shard could acknowledge a write.
 //!
 //! They follow from the roles, the faults and each node's `WritePath`, so they need no client. The history has the last
-//! word: a write that succeeds refutes an outage, and writes that keep failing show one of an unknown cause.
+//! word: a write that succeeds refutes an outage, and writes that keep failing show one that the reach of the nodes does not explain.
 
 use super::connectivity::Connectivity;
 use super::{Request, RequestOutcome};
@@ -12,6 +12,8 @@ use std::collections::BTreeSet;
 
 /// The time that start-up may take besides five round trips, if the first leader is appointed and not elected.
 const START_UP: Span = Span::ms(100);
+/// The time without an acknowledged write from which slow or lossy links count as an outage.
+const GAP_MAX: Span = Span::ms(1_000);
 
 /// A part of an outage that has one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,6 +96,13 @@ impl Outage {
         }
     }
 
+    /// An outage that only the requests show.
+    fn observed(shard: NodeSet, (from, until): (Time, Time), cause: OutageCause, run: &dyn Cluster) -> Self {
+        let event = |at: Time| run.trace().events_until(at);
+        let phases = vec![OutagePhase { from: (from, event(from)), cause }];
+        Self { shard, phases, until, end_event: (until < run.computed()).then(|| event(until)) }
+    }
+
     /// Appends an outage that begins where this one ends, and returns whether it does.
     fn absorb(&mut self, next: &Self) -> bool {
         let is_adjacent = self.until == next.from();
@@ -120,8 +129,14 @@ impl Outage {
     }
 }
 
-/// Returns the outages of a run, by their start.
-pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, service: Service) -> Vec<Outage> {
+/// Returns the outages of a run, by their start. If the verdict is that it `ends_stuck`, one of them lasts to its end.
+pub(super) fn find(
+    run: &dyn Cluster,
+    requests: &[Request],
+    has_led: bool,
+    service: Service,
+    ends_stuck: bool,
+) -> Vec<Outage> {
     let (shards, end) = (shards(run), writes_end(run).unwrap_or(run.computed()));
     if run.write_paths().is_empty() || end == Time(0) {
         return Vec::new();
@@ -129,7 +144,7 @@ pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, servi
     // A script has the role of a leader, whether or not it uses it.
     let needs_leader = run.spec().roles.iter().any(|role| role.is_office())
         && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
-    let mut outages = Vec::new();
+    let mut outages: Vec<Outage> = Vec::new();
     let of_shards = infer(run, &shards, needs_leader);
     for (index, inferred) in of_shards.iter().enumerate() {
         let is_own = |one: &&Request| {
@@ -148,12 +163,30 @@ pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, servi
         let start_up = inferred
             .first()
             .filter(|first| first.from() == Time(0) && (first.end_event.is_some() || !is_stuck));
-        let explained = own.iter().chain(others).chain(start_up).map(|outage| (outage.from(), outage.until));
-        for (from, until) in unexplained(explained.collect(), &writes, is_stuck, run) {
-            let event = |at: Time| run.trace().events_until(at);
-            let phases = vec![OutagePhase { from: (from, event(from)), cause: OutageCause::Other }];
-            let end_event = (until < run.computed()).then(|| event(until));
-            own.push(Outage { shard: shards[index], phases, until, end_event });
+        let elsewhere = Vec::from_iter(others.chain(start_up));
+        let explained = |own: &[Outage]| {
+            Vec::from_iter(
+                own.iter().chain(elsewhere.iter().copied()).map(|outage| (outage.from(), outage.until)),
+            )
+        };
+        let hindrance = |(from, until): (Time, Time)| {
+            let starts =
+                run.plan().faults.iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
+            let mut moments = [from].into_iter().chain(starts);
+            moments.find_map(|at| Connectivity::at(run, needs_leader, at).hindrance(&shards))
+        };
+        let observed = |gap, cause| Outage::observed(shards[index], gap, cause, run);
+        let failing = unexplained(explained(&own), &writes, is_stuck, run).into_iter();
+        own.extend(failing.map(|gap| observed(gap, hindrance(gap).unwrap_or(OutageCause::Other))));
+        let gaps = long_gaps(explained(&own), &writes, run).into_iter();
+        let is_of_links =
+            |cause: &OutageCause| matches!(cause, OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_));
+        own.extend(gaps.filter_map(|gap| Some(observed(gap, hindrance(gap).filter(is_of_links)?))));
+        // If only the continued run shows that the cluster is stuck, its outage begins with the last moment.
+        let is_covered = outages.iter().chain(&own).any(|outage| outage.end_event.is_none());
+        if ends_stuck && !is_covered && index + 1 == shards.len() {
+            let gap = (Time(run.computed().0.saturating_sub(1)), run.computed());
+            own.push(observed(gap, hindrance(gap).unwrap_or(OutageCause::Other)));
         }
         own.sort_by_cached_key(|outage| outage.from().0);
         own.dedup_by(|next, last| last.absorb(next));
@@ -179,8 +212,8 @@ fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster
 /// Returns the intervals of each shard in which no node has what it needs, start-up included.
 fn infer(run: &dyn Cluster, shards: &[NodeSet], needs_leader: bool) -> Vec<Vec<Outage>> {
     let (trace, end) = (run.trace(), run.computed());
-    let kinds = [Kind::Fault, Kind::Crash, Kind::Boot, Kind::Role];
-    let indices = trace.select(0..usize::MAX, &kinds[..if needs_leader { 4 } else { 3 }], &[]);
+    let kinds: &[Kind] = if needs_leader { &[Kind::Fault, Kind::Role] } else { &[Kind::Fault] };
+    let indices = trace.select(0..usize::MAX, kinds, &[]);
     let mut records =
         indices.into_iter().map(|index| (trace.event_of(index), &trace.records()[index])).peekable();
     let mut paths = run.write_paths().iter().peekable();
@@ -332,6 +365,27 @@ fn unexplained(
         {
             let faults = plan.faults.iter().map(|fault| fault.from).filter(|from| from < at);
             found.push((faults.fold(first.called.max(since), Time::max), until));
+        }
+        since = since.max(next);
+    }
+    found
+}
+
+/// Returns the long intervals outside the `explained` ones in which no write is acknowledged, each from the time at which a
+/// write is waiting.
+fn long_gaps(mut explained: Vec<(Time, Time)>, writes: &[&Request], run: &dyn Cluster) -> Vec<(Time, Time)> {
+    let end = run.computed();
+    explained.extend(writes.iter().filter_map(|one| one.succeeded()).map(|at| (at, at)));
+    explained.sort_by_cached_key(|(from, _)| from.0);
+    let (mut found, mut since) = (Vec::new(), Time(0));
+    for (until, next) in explained.into_iter().chain([(end, end)]) {
+        if until > since + GAP_MAX {
+            let is_slow = |one: &&&Request| {
+                let ended = one.ended().unwrap_or(end);
+                ended > since && (one.timed_out.is_some() || ended - one.operation.called > GAP_MAX)
+            };
+            let from = writes.iter().find(is_slow).map(|one| one.operation.called.max(since));
+            found.extend(from.filter(|from| *from + Span(GAP_MAX.0 / 2) < until).map(|from| (from, until)));
         }
         since = since.max(next);
     }

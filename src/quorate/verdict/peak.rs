@@ -3,7 +3,7 @@
 use super::RunSummary;
 use super::connectivity::Connectivity;
 use crate::model::{NodeSet, Site, Time};
-use crate::sim::{ClientPlan, Cluster, Kind};
+use crate::sim::{ClientPlan, Cluster};
 
 /// The last moment of a fault, by when the cluster has had the most time to react to it. Of several such moments, it is the
 /// one with a split brain, with clients that are cut off, or else with the most faults in effect.
@@ -41,33 +41,18 @@ impl Peak {
     }
 
     fn at(at: Time, run: &dyn Cluster, summary: &RunSummary) -> Self {
-        let (trace, has_leader) = (run.trace(), !summary.leaders.is_empty());
-        let mut state = Connectivity::new(run, has_leader);
-        for index in
-            trace.select(0..trace.after(at), &[Kind::Fault, Kind::Crash, Kind::Boot, Kind::Role], &[])
-        {
-            state.apply(&trace.records()[index]);
-        }
-        run.write_paths()
-            .iter()
-            .take_while(|change| change.at <= at)
-            .for_each(|change| state.set_path(change));
-        let writers = state.writers();
-        let served = NodeSet::full(run.rule().nodes());
+        let has_leader = !summary.leaders.is_empty();
+        let state = Connectivity::at(run, has_leader, at);
+        let writers: NodeSet = state.writers().into_iter().map(|(node, _)| node).collect();
+        let rivals =
+            summary.shards.iter().map(|shard| shard.and(writers)).rfind(|own| has_leader && own.len() > 1);
         let mut peak = Self {
             at,
-            served,
-            rivals: NodeSet::EMPTY,
+            served: state.served(&summary.shards),
+            rivals: rivals.unwrap_or_default(),
             are_clients_cut_off: false,
             during_faults: Vec::new(),
         };
-        for shard in &summary.shards {
-            let own = writers.iter().filter(|(node, _)| shard.contains(*node));
-            peak.served = peak.served.and(own.clone().fold(NodeSet::EMPTY, |all, (_, reach)| all.or(*reach)));
-            if has_leader && own.clone().count() > 1 {
-                peak.rivals = own.map(|(node, _)| *node).collect();
-            }
-        }
         let clients = &run.plan().clients;
         let is_cut_off = |client: &ClientPlan| {
             client.local && client.target.is_some_and(|home| state.is_cut_off(home, peak.served))

@@ -3,7 +3,7 @@
 use super::outages::{self, Outage};
 use super::requests::{self, Request};
 use super::tenures::{self, Tenure};
-use super::{Configuration, Finding, Impairment, Verdict, lost};
+use super::{Configuration, Connectivity, Finding, Impairment, Verdict, lost};
 use crate::check::{Point, Service, Sometimes, shards, writes_end};
 use crate::model::late::{Functions, Late};
 use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Value, Witness};
@@ -26,6 +26,10 @@ pub struct RunSummary {
     pub shards: Vec<NodeSet>,
     /// Whether the cluster is serving or stuck at the end.
     pub service: Service,
+    /// If an outage lasts to the end, the further time within which a write succeeds again.
+    pub recovery_time: Option<Span>,
+    /// The servers that can continue at the end, and those that a fault which is still in effect excludes, if there are both.
+    pub survivors: Option<[NodeSet; 2]>,
     /// All requests, in the order of the history.
     pub requests: Vec<Request>,
     /// Whether the protocol shows where it stores writes, so that a lost write is noticed.
@@ -34,8 +38,10 @@ pub struct RunSummary {
     pub outages: Vec<Outage>,
     /// The periods in which a node leads its shard, by their start.
     pub leaders: Vec<Tenure>,
-    /// The periods in which a node believes that it holds a lock, by their start.
+    /// The periods in which a node holds a lock whose lease has not expired on its own clock, by their start.
     pub lock_holders: Vec<Tenure>,
+    /// The periods in which a participant is in doubt until an outage of its coordinator ends, by their start.
+    pub in_doubt: Vec<Tenure>,
     /// What the protocol has decided, and when; `None` if it keeps a log or a register, or has decided nothing.
     pub result: Option<(RunResult, Time)>,
     /// The protocol's own points, such as a conflict of two writes, each with the time at which it is reached.
@@ -79,14 +85,14 @@ impl RunSummary {
     /// Returns the summary of a run. That of a finished run is computed only once.
     #[must_use]
     pub fn of(run: &dyn Cluster) -> Arc<Self> {
-        let whole = || Self::new(run, Service::of(run), lost::find(run));
-        run.memo().map_or_else(|| Arc::new(whole()), |memo| memo.get_or(whole))
+        let whole = || Arc::new(Self::new(run, Service::of(run), lost::find(run)));
+        run.memo().map_or_else(whole, |memo| Arc::clone(&*memo.get_or(whole)))
     }
 
     /// Returns the summary of a finished simulation; `None` for any other run, and in the first download of the page.
     #[must_use]
     pub fn finished(run: &dyn Cluster) -> Option<Arc<Self>> {
-        run.memo().and(LATER.get()).map(|later| later.0(run))
+        run.memo().and(LATER.get()).filter(|_| !Service::is_pending(run)).map(|later| later.0(run))
     }
 
     /// Returns the summary without running any further code of the nodes. The service is untested, and no loss is looked for.
@@ -112,16 +118,24 @@ impl RunSummary {
         points.retain(|(point, _)| !Point::is_common(point));
         let leaders = tenures::leaders(run);
         let faults = run.plan().faults.iter().filter(|fault| fault.from <= run.computed());
+        let verdict = verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty()));
+        let is_stuck = verdict.findings.iter().any(|finding| finding.outcome() == super::Outcome::Stuck);
+        let outages = outages::find(run, &requests, !leaders.is_empty(), service, is_stuck);
+        let is_serving = service == Service::Serving && !is_stuck;
+        let is_out = outages.iter().any(|outage| outage.end_event.is_none());
         Self {
+            recovery_time: (is_serving && is_out).then(|| Service::recovery_time(run)).flatten(),
+            survivors: (is_serving && !is_out).then(|| survivors(run, !leaders.is_empty())).flatten(),
+            in_doubt: tenures::in_doubt(run, &outages),
             witness: run.violations().first().map(|violation| violation.witness.clone()),
             missed_deadline: run.stuck().last().map(|stuck| stuck.witness.clone()),
             impairments: faults
                 .map(|fault| Impairment::of(fault, run.plan().manner(fault), run.rule().nodes()))
                 .collect(),
             shards: shards(run),
-            verdict: verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty())),
+            verdict,
             service,
-            outages: outages::find(run, &requests, !leaders.is_empty(), service),
+            outages,
             requests,
             detects_loss: lost.is_some(),
             leaders,
@@ -174,6 +188,18 @@ impl RunSummary {
         order.sort_by_cached_key(|index| *index as u64);
         order.into_iter().map(|index| &self.outages[index]).collect()
     }
+}
+
+/// The servers that can continue at the end of a run, and the others; `None` if there is nothing left to write.
+fn survivors(run: &dyn Cluster, has_leader: bool) -> Option<[NodeSet; 2]> {
+    let end = run.computed();
+    if writes_end(run).is_some() || !run.plan().faults.iter().any(|fault| fault.lasts_at(end)) {
+        return None;
+    }
+    let served = Connectivity::at(run, has_leader, end).served(&shards(run));
+    let servers: NodeSet =
+        run.write_paths().iter().filter(|change| change.path.is_server).map(|change| change.node).collect();
+    Some([served, servers.minus(served)]).filter(|sides| !sides.contains(&NodeSet::EMPTY))
 }
 
 /// Adds the findings about the end of a run to those about its properties.

@@ -1,6 +1,7 @@
-//! The periods in which nodes lead, or hold a lock.
+//! The periods in which nodes lead, hold a lock, or are in doubt.
 
-use crate::model::{NodeId, RoleWord, Time};
+use super::Outage;
+use crate::model::{NodeId, OutageCause, RoleWord, Time};
 use crate::sim::{Cluster, Detail, Kind};
 
 /// A period in which a node leads or holds a lock. Its ends are times with their events.
@@ -22,23 +23,48 @@ type Change = ((Time, u32), NodeId, Option<u32>);
 
 /// The periods in which a node has a role without which its protocol makes no progress.
 pub(super) fn leaders(run: &dyn Cluster) -> Vec<Tenure> {
-    let (trace, roles) = (run.trace(), run.spec().roles);
-    if !roles.iter().any(RoleWord::is_office) {
+    if !run.spec().roles.iter().any(RoleWord::is_office) {
         return Vec::new();
     }
+    in_role(run, &|role, leads| leads && role.is_office())
+}
+
+/// The periods in which a participant is still in doubt when an outage of its coordinator ends.
+pub(super) fn in_doubt(run: &dyn Cluster, outages: &[Outage]) -> Vec<Tenure> {
+    let periods = outages.iter().flat_map(Outage::joined_periods);
+    let blocked = periods.filter(|(.., cause)| matches!(cause, OutageCause::BlockedOnCoordinator(_)));
+    let ends: Vec<Time> = blocked.map(|(_, until, _)| until).collect();
+    let mut all = if ends.is_empty() { Vec::new() } else { in_role(run, &|role, _| role.id == "in-doubt") };
+    all.retain(|own| ends.iter().any(|end| own.from.0 < *end && own.until.is_none_or(|(at, _)| at >= *end)));
+    all
+}
+
+/// The periods in which a node has a role that passes a test, which also gets whether the node leads.
+fn in_role(run: &dyn Cluster, is_wanted: &dyn Fn(&RoleWord, bool) -> bool) -> Vec<Tenure> {
+    let (trace, roles) = (run.trace(), run.spec().roles);
     let changes = trace.of_kind(Kind::Role).filter_map(|(index, record)| {
         let Detail::Role { role, epoch, leads } = record.detail() else { return None };
-        let leads = leads && roles.get(usize::from(role)).is_some_and(RoleWord::is_office);
-        Some(((record.at(), trace.event_of(index)), record.node, leads.then_some(epoch)))
+        let has_role = roles.get(usize::from(role)).is_some_and(|role| is_wanted(role, leads));
+        Some(((record.at(), trace.event_of(index)), record.node, has_role.then_some(epoch)))
     });
     tenures(changes.collect(), run)
 }
 
-/// The periods in which a node believes that it holds a lock.
+/// The periods in which a node holds a lock whose lease has not expired on its own clock.
 pub(super) fn lock_holders(run: &dyn Cluster) -> Vec<Tenure> {
-    let changes =
-        run.write_paths().iter().map(|change| ((change.at, change.event), change.node, change.lock));
-    tenures(changes.collect(), run)
+    let (mut changes, mut expiries) = (Vec::new(), vec![None; run.rule().nodes()]);
+    // A node that is paused or busy does not notice that its lease expires.
+    let expired = |node: NodeId, at: Time| ((at, run.trace().events_until(at)), node, None);
+    for change in run.write_paths() {
+        let lock = change.lock.filter(|(_, expiry)| *expiry > change.at);
+        let expiry = std::mem::replace(&mut expiries[change.node.index()], lock.map(|(_, expiry)| expiry));
+        changes.extend(expiry.filter(|at| *at < change.at).map(|at| expired(change.node, at)));
+        changes.push(((change.at, change.event), change.node, lock.map(|(token, _)| token)));
+    }
+    for (node, expiry) in NodeId::all(expiries.len()).zip(expiries) {
+        changes.extend(expiry.filter(|at| *at < run.computed()).map(|at| expired(node, at)));
+    }
+    tenures(changes, run)
 }
 
 /// Joins changes into periods. A crash ends a period, and another epoch begins a new one.

@@ -41,13 +41,16 @@ impl Badge {
         let named =
             findings.iter().min_by_key(|one| (one.outcome(), Reverse(face_of(one)), one.rank(&standings)));
         let face = named.map_or(Face::Good, face_of);
-        let is_always = |standing: &&Standing| standing.kind == PropertyKind::Always;
+        let is_checked = |standing: &&Standing| {
+            standing.kind == PropertyKind::Always
+                && verdict.unchecked.iter().all(|check| check.property != standing.word)
+        };
         Self {
             face,
             finding: named.copied(),
             others: findings.iter().filter(|one| face_of(one) == face).count().saturating_sub(1),
             also_loses,
-            properties: standings.iter().filter(is_always).count() - verdict.unchecked.len(),
+            properties: standings.iter().filter(is_checked).count(),
             unchecked: verdict.unchecked.len(),
             behind: verdict.behind.len(),
         }

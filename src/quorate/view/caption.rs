@@ -137,6 +137,14 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
     }
     if crate::check::is_stuck(run, missed) {
         return caption;
+    } else if run.plan().timers_by_hand {
+        let name = missed.property.name;
+        let text = said!(
+            lang,
+            "The deadline of “{name}” passes, but it is not checked, because timers only fire manually.",
+            name
+        );
+        return Caption { text, ..Caption::default() };
     }
     let goes_on =
         || RunSummary::finished(run).is_some_and(|summary| !summary.is_stuck() && !summary.ends_in_outage());
@@ -338,7 +346,7 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
     let text = match record.detail() {
         Detail::Because { rule } => {
             let Some(word) = spec.rules.get(usize::from(rule.code)) else { return Caption::default() };
-            let text = word.sentence(me, &rule, lang);
+            let text = super::commands::rule_sentence(record, run, lang).unwrap_or_default();
             let counts = word.args.iter().any(|(name, _)| ["threshold", "needed"].contains(name));
             let small = match counts && !run.plan().rule.others().is_empty() {
                 true => said!(
@@ -456,10 +464,19 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
                 said!(lang, "The link from {from} to {to} is restored.", from, to)
             }
         }
-        FaultKind::Slow { from, to, .. } => {
-            let (from, to) = names::ends(*from, *to, lang);
-            if opens {
-                said!(lang, "Messages from {from} to {to} are now delayed.", from, to)
+        FaultKind::Slow { from, to, extra } => {
+            let ((from, to), ms) =
+                (names::ends(*from, *to, lang), extra.seldom_exceeded(false).as_ms().round());
+            if opens && extra.bounds().0 == extra.bounds().1 {
+                said!(lang, "Messages from {from} to {to} are now delayed by {ms} ms.", from, to, ms)
+            } else if opens {
+                said!(
+                    lang,
+                    "Messages from {from} to {to} are now delayed by up to about {ms} ms.",
+                    from,
+                    to,
+                    ms
+                )
             } else {
                 said!(lang, "Messages from {from} to {to} are no longer delayed.", from, to)
             }

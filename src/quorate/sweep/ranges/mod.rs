@@ -9,11 +9,11 @@
 mod checkpoints;
 mod samples;
 
-use crate::explain::{Fact, configuration_facts, facts};
+use crate::explain::{self, Fact, configuration_facts, facts};
 use crate::model::{Lang, NodeSet, Time, Tone, said};
 use crate::scenario::{Parameter, Scenario, Words};
 use crate::sim::{Cluster, FaultKind, Kind, Progress, Record};
-use crate::verdict::{Outcome, Peak, RunSummary};
+use crate::verdict::{Outcome, Peak, RunSummary, Service};
 use checkpoints::Checkpoints;
 use samples::{Sample, Samples, shared};
 use std::collections::BTreeSet;
@@ -119,7 +119,7 @@ impl RangeSearch {
     pub fn advance(&mut self) -> bool {
         let Some((value, mut run)) = self.running.take().or_else(|| self.start_next()) else { return false };
         let slice = if self.is_planning || self.scenario.has_script() { SHORT_SLICE } else { SLICE };
-        if run.advance(slice) == Progress::Running {
+        if Service::advance_with(&mut *run, slice) == Progress::Running {
             if let Some(checkpoints) = self.checkpoints.as_mut().filter(|_| self.is_planning) {
                 checkpoints.record(&mut *run);
             }
@@ -174,8 +174,8 @@ impl RangeSearch {
         // An outage or a retry says less about a weight than that one crash stops the cluster.
         kinds.sort_by_cached_key(|kind| match () {
             () if matches!(kind, Fact::Outage(_)) => u64::MAX,
-            () if *kind == Fact::CrashesTolerated(0) => Fact::EndsInOutage(true).rank_and_cost().0,
-            () => kind.rank_and_cost().0,
+            () if *kind == Fact::CrashesTolerated(0) => Fact::EndsInOutage(true).traits().rank.into(),
+            () => kind.traits().rank.into(),
         });
         (summary.verdict.outcome(), kinds)
     }
@@ -285,8 +285,9 @@ impl RangeSearch {
             next = values.end() + 1;
             let samples = self.samples.within(values.clone());
             // The label explains the colour, but only a range without any trouble is green.
-            let has_trouble = samples.clone().flat_map(|(_, kinds)| kinds).any(|kind| tone(kind) > 0);
-            let tone = label.map_or(0, tone).max(has_trouble.into());
+            let tones = samples.clone().flat_map(|(_, kinds)| kinds).map(|kind| kind.traits().tone);
+            let least = tones.fold(explain::Tone::Good, Ord::max).min(explain::Tone::Plain);
+            let tone = label.map_or(least, |kind| kind.traits().tone.max(least));
             let main = label.cloned();
             let label = |lang: Lang| label.map_or_else(|| self.undisturbed(lang), |kind| kind.label(lang));
             let common = shared(samples);
@@ -299,13 +300,12 @@ impl RangeSearch {
                 );
                 said!(lang, "In these runs: {facts}.", facts = all.join(lang.marks().semicolon))
             };
-            let tone = ["tone-good", "tone-plain", "tone-mild", "tone-warn", "tone-bad"][tone];
             ranges.push(OutcomeRange {
                 values,
                 outcome,
                 label: named(&label),
                 description: named(&description),
-                tone,
+                tone: tone.class(),
                 is_examined: true,
                 kinds: (main, common.clone()),
             });
@@ -323,22 +323,6 @@ impl RangeSearch {
             Some(_) => said!(lang, "no later request fails"),
             None => said!(lang, "no request fails"),
         }
-    }
-}
-
-/// How much attention a kind of fact deserves, from 0 to 4.
-fn tone(kind: &Fact) -> usize {
-    if kind.is_alarming() {
-        4
-    } else if matches!(
-        kind,
-        Fact::Undecided(_) | Fact::EndsInOutage(_) | Fact::Stale(_) | Fact::Unconfirmed(_)
-    ) {
-        3
-    } else if matches!(kind, Fact::Refused(_) | Fact::TimedOut(_) | Fact::CrashesTolerated(0)) {
-        2
-    } else {
-        matches!(kind, Fact::Outage(_)).into()
     }
 }
 

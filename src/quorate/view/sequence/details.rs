@@ -11,7 +11,7 @@ pub fn rules_of(run: &dyn Cluster, event: u32, lang: Lang) -> Vec<(String, &'sta
     let sentence = |record: &crate::sim::Record| {
         let (rule, spec) = (record.rule()?, run.spec());
         let word = spec.rules.get(usize::from(rule.code))?;
-        Some((word.sentence(record.node, &rule, lang), word.cite))
+        Some((crate::view::commands::rule_sentence(record, run, lang)?, word.cite))
     };
     run.trace().event(event).iter().filter_map(sentence).collect()
 }

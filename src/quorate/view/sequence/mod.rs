@@ -29,6 +29,7 @@ mod words;
 
 pub use details::{MessageDetails, rules_of};
 pub use selection::unknown_kind;
+pub(crate) use words::Texts;
 
 use crate::model::{NodeSet, Time};
 use crate::rounds::{RoundResult, Rounds};

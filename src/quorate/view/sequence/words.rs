@@ -8,7 +8,7 @@ use crate::rounds::{Answer, Message, Round, RoundResult, Rounds, message_fact, r
 use crate::view::names::LISTED_MAX;
 use crate::view::scene::wording::{NOTHING, Wording};
 
-pub(super) struct Texts<'a> {
+pub(crate) struct Texts<'a> {
     words: &'a Wording<'a>,
     all: &'a Rounds,
     /// Whether two rounds replicate entries with the same index, so that a value alone does not name an entry.
@@ -16,7 +16,7 @@ pub(super) struct Texts<'a> {
 }
 
 impl<'a> Texts<'a> {
-    pub(super) fn new(words: &'a Wording<'a>, all: &'a Rounds) -> Self {
+    pub(crate) fn new(words: &'a Wording<'a>, all: &'a Rounds) -> Self {
         let mut indices: Vec<(u32, u8)> = Vec::new();
         let groups = &words.layout.groups;
         for (index, asker) in all.rounds.iter().filter_map(|round| round.index.zip(round.asker())) {
@@ -86,7 +86,7 @@ impl<'a> Texts<'a> {
         self.with_index(entry, index)
     }
 
-    pub(super) fn title(&self, round: &Round) -> String {
+    pub(crate) fn title(&self, round: &Round) -> String {
         let (words, first) = (self.words, round.messages.first().map(|message| &self.all.messages[*message]));
         let Some(kind) = round.kind else {
             let label = first.map(|first| words.message(first.from, &first.fact)).unwrap_or_default();
@@ -137,7 +137,7 @@ impl<'a> Texts<'a> {
     }
 
     /// The tally of a round in a few words, or why it has none.
-    pub(super) fn summary(&self, round: &Round) -> String {
+    pub(crate) fn summary(&self, round: &Round) -> String {
         let lang = self.words.lang;
         let Some(tally) = round.tally() else {
             return round.index.map(|_| said!(lang, "asynchronous: no votes")).unwrap_or_default();
@@ -238,7 +238,7 @@ impl<'a> Texts<'a> {
         trace.message(&trace.records()[message.sent], spec).is_some_and(|name| trace.is_lie(name, spec))
     }
 
-    pub(super) fn label(&self, message: &Message) -> String {
+    pub(crate) fn label(&self, message: &Message) -> String {
         let label = self.words.message(message.from, &message.fact);
         if self.is_lie(message) { said!(self.words.lang, "lie: {label}", label) } else { label }
     }
@@ -290,7 +290,7 @@ impl<'a> Texts<'a> {
     }
 
     /// The note for the rule in a record.
-    pub(super) fn note(&self, node: NodeId, rule: Fact, place: usize) -> Option<String> {
+    pub(crate) fn note(&self, node: NodeId, rule: Fact, place: usize) -> Option<String> {
         let (spec, trace) = (self.words.spec, self.words.run.trace());
         let note = spec.note(spec.rules.get(usize::from(rule.code))?.name)?;
         let cause = trace.sending(&trace.event(trace.event_of(place))[0]);

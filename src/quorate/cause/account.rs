@@ -1,0 +1,377 @@
+//! Puts a round into words: what became of the missing votes, and what the asker did.
+
+use super::bar::Shown;
+use super::run::{Reading, Run, at_ms, during, joined, nodes};
+use super::votes::Gap;
+use crate::explain::{impairment, ms};
+use crate::model::rounds::Needs;
+use crate::model::{NodeId, NodeSet, Notice, Span, Time};
+use crate::rounds::{Count, Round, RoundResult, Tally};
+use crate::scenario::{Words, words};
+use crate::sim::{Fault, FaultKind, Kind};
+
+/// The most obstacles that one sentence names.
+const OBSTACLES_MAX: usize = 3;
+
+/// An explanation that is being put together.
+#[derive(Default)]
+pub(super) struct Account {
+    /// Its sentences, without capitals and full stops.
+    pub clauses: Vec<Words>,
+    /// The one of them that says why a round of an outage fails.
+    pub failure: Option<Words>,
+    /// The faults that they name.
+    pub faults: Vec<Fault>,
+    pub round: Option<Shown>,
+    /// The first sentence that is about the original run.
+    pub original_from: Option<usize>,
+}
+
+impl Account {
+    pub(super) fn of(clause: Words) -> Self {
+        Self { clauses: vec![clause], ..Self::default() }
+    }
+
+    pub(super) fn blaming<'a>(mut self, faults: impl IntoIterator<Item = &'a Fault>) -> Self {
+        self.faults.extend(faults.into_iter().cloned());
+        self
+    }
+
+    /// Appends a sentence, unless it is there already.
+    pub(super) fn then(mut self, clause: Option<Words>) -> Self {
+        let is_new = |new: &Words| {
+            !self.clauses.iter().any(|known| known.en.contains(&new.en) || new.en.contains(&known.en))
+        };
+        let clause = clause.filter(is_new);
+        self.clauses.extend(clause);
+        self
+    }
+
+    /// Appends another account. The round of the first is shown, if it has one.
+    pub(super) fn and(mut self, other: Option<Self>) -> Self {
+        let Some(other) = other else { return self };
+        self.original_from =
+            self.original_from.or(other.original_from.map(|index| self.clauses.len() + index));
+        let mut all = other.clauses.into_iter().map(Some).fold(self.blaming(&other.faults), Self::then);
+        all.round = all.round.or(other.round);
+        all
+    }
+
+    /// Adds what a node of the edited run concludes, before what is said about the original.
+    pub(super) fn concluding(mut self, clause: Option<Words>) -> Self {
+        let before = self.clauses.split_off(self.original_from.unwrap_or(usize::MAX).min(self.clauses.len()));
+        before.into_iter().map(Some).fold(self.then(clause), Self::then)
+    }
+
+    /// Keeps the first sentences.
+    pub(super) fn first(mut self, count: usize) -> Self {
+        self.clauses.truncate(count);
+        self
+    }
+
+    /// Keeps the sentences about the edited run, unless there are none.
+    pub(super) fn without_original(mut self) -> Self {
+        let count = self.original_from.take_if(|index| *index > 0).unwrap_or(usize::MAX);
+        self.first(count)
+    }
+
+    /// Says that it is about the original run.
+    pub(super) fn of_original(mut self) -> Self {
+        if let Some(clause) = self.clauses.first_mut() {
+            *clause = words!("in the original run, {clause}", clause = std::mem::take(clause));
+            self.original_from = Some(0);
+        }
+        self
+    }
+}
+
+/// Lists the voters that a round has counted, with their votes if these are not one each.
+pub(super) fn weighted(count: &Count) -> Words {
+    match count.votes as usize == count.yes.len() {
+        true => nodes(count.yes),
+        false => words!("{nodes} ({votes} votes)", nodes = nodes(count.yes), votes = count.votes),
+    }
+}
+
+impl Run<'_> {
+    /// Relates an account of what happens at a time to a fault that used to prevent it.
+    pub(super) fn despite(&self, fault: Option<&Fault>, at: Time, mut account: Account) -> Account {
+        let (Some(fault), Some(clause)) = (fault, account.clauses.first_mut()) else { return account };
+        let (event, dated) = (std::mem::take(clause), self.dated(fault));
+        *clause = match fault.until {
+            _ if at <= fault.from => words!("{event}, before {fault}", event, fault = dated),
+            Some(until) if until <= at => words!("{fault} ends early enough: {event}", event, fault = dated),
+            Some(_) | None => words!("{event}, despite {fault}", event, fault = dated),
+        };
+        account
+    }
+
+    /// Says what keeps the votes of some nodes from arriving; `None` if the gap is no obstacle, or is irrelevant.
+    pub(super) fn obstacle(&self, gap: Gap<'_>, voters: NodeSet, votes: u32) -> Option<Words> {
+        if gap.fault().is_some_and(|fault| !self.is_relevant(fault)) {
+            return None;
+        }
+        let who = match votes {
+            _ if votes as usize == voters.len() => nodes(voters),
+            1 => words!("{nodes} (1 vote)", nodes = nodes(voters)),
+            _ => words!("{nodes} ({votes} votes)", nodes = nodes(voters), votes),
+        };
+        let message = |is_reply: bool| match is_reply {
+            true => words!("the reply from {who}", who = who.clone()),
+            false => words!("the request to {who}", who = who.clone()),
+        };
+        Some(match gap {
+            Gap::Stopped(fault) => {
+                let (id, name) = (voters.iter().next()?.to_string(), who.clone());
+                let state =
+                    |lang| impairment(self.impairment(fault).kind, lang).replacen(&id, name.get(lang), 1);
+                during(Words::each(state), fault)
+            }
+            Gap::Blocked(fault, is_reply) => {
+                words!("{fault} stops {message}", fault = self.dated(fault), message = message(is_reply))
+            }
+            Gap::Severed(fault) => {
+                words!("{fault} stops messages to and from {who}", fault = self.dated(fault), who)
+            }
+            Gap::Dropped(is_reply) => words!("{message} is dropped manually", message = message(is_reply)),
+            Gap::Lost(is_reply) => words!("the network loses {message}", message = message(is_reply)),
+            Gap::Refused(_) if voters.len() == 1 => words!("{who} says no", who),
+            Gap::Refused(_) => words!("{who} say no", who),
+            Gap::Late(.., Some(fault)) => {
+                words!("{fault} holds back {message}", fault = self.dated(fault), message = message(true))
+            }
+            Gap::Silent => words!("no vote comes from {who}", who),
+            Gap::Late(.., None) | Gap::Pending => return None,
+        })
+    }
+}
+
+impl Reading<'_> {
+    /// Names a round and its time within a sentence.
+    pub(super) fn name(&self, round: &Round) -> Words {
+        words!("“{title}” at {ms} ms", title = self.title(round), ms = at_ms(self.run.time(round.start)))
+    }
+
+    /// The obstacles to some votes in one clause, with the faults that it names. Voters with the same obstacle are grouped.
+    pub(super) fn obstacles(&self, round: &Round, gaps: &[(NodeId, Gap<'_>)]) -> Option<(Words, Account)> {
+        let mut groups: Vec<(Gap<'_>, NodeSet)> = Vec::new();
+        for (node, gap) in gaps {
+            let gap = match *gap {
+                Gap::Refused(_) => Gap::Refused(None),
+                Gap::Late(.., fault) => Gap::Late(Span(0), true, fault),
+                Gap::Blocked(fault, _) if round.has_broadcast_votes() => Gap::Blocked(fault, true),
+                Gap::Blocked(fault, is_reply)
+                    if gaps.iter().any(|(_, other)| *other == Gap::Blocked(fault, !is_reply)) =>
+                {
+                    Gap::Severed(fault)
+                }
+                Gap::Stopped(_)
+                | Gap::Blocked(..)
+                | Gap::Severed(_)
+                | Gap::Dropped(_)
+                | Gap::Lost(_)
+                | Gap::Silent
+                | Gap::Pending => *gap,
+            };
+            match groups.iter_mut().find(|(known, _)| *known == gap) {
+                Some((_, voters)) => _ = voters.insert(*node),
+                None => groups.push((gap, NodeSet::only(*node))),
+            }
+        }
+        let weight = |node| round.tally().map_or(1, |tally| tally.count.weight_of(node));
+        let told = groups.iter().filter_map(|(gap, voters)| {
+            Some((self.run.obstacle(*gap, *voters, voters.iter().map(weight).sum())?, gap.fault(), *voters))
+        });
+        let mut told: Vec<_> = told.collect();
+        let others = told.split_off(told.len().min(OBSTACLES_MAX));
+        let others = others.iter().fold(NodeSet::EMPTY, |all, (.., voters)| all.or(*voters));
+        let account = Account { round: self.shown(round), ..Account::default() }
+            .blaming(told.iter().filter_map(|one| one.1));
+        let mut clauses: Vec<Words> = told.into_iter().map(|(clause, ..)| clause).collect();
+        clauses.extend(
+            self.run.obstacle(Gap::Silent, others, others.len() as u32).filter(|_| !others.is_empty()),
+        );
+        (!clauses.is_empty()).then(|| (joined(&clauses), account))
+    }
+
+    /// The rule with which the asker ends a round.
+    pub(super) fn conclusion(&self, round: &Round) -> Option<Words> {
+        let end = round.tally()?.end.filter(|end| self.run.record(*end).kind != Kind::Crash)?;
+        let rule = Some(end).filter(|end| {
+            self.run.record(*end).kind == Kind::Because && self.run.notice(*end) > Notice::Routine
+        });
+        Some(self.run.step(rule.or_else(|| self.run.rule_beside(end))?))
+    }
+
+    /// Why a round has not got its votes; `None` if it is won, or only needs a little more time.
+    pub(super) fn failure(&self, round: &Round) -> Option<Account> {
+        let tally = round.tally().filter(|tally| tally.result != RoundResult::Won)?;
+        let (gaps, count) = (self.gaps(round), &tally.count);
+        if round.is_all_to_all() && !round.has_broadcast_votes() && count.yes.is_empty() {
+            // The replies went to another leader, and this node has only taken over.
+            return None;
+        }
+        let stop = self.run.stop_of(tally.node, self.period(round));
+        // Replies that find their asker down are no further obstacle.
+        let is_of_voter =
+            |(_, gap): &&(NodeId, Gap<'_>)| gap.is_final() && (stop.is_none() || gap.fault() != stop);
+        let of_voters = Vec::from_iter(gaps.iter().filter(is_of_voter).copied());
+        let is_hopeless = count.total.saturating_sub(Self::ruled_out(round, &of_voters).1) < count.needed;
+        let (period, is_refused) = (self.period(round), tally.result == RoundResult::Refused);
+        // A voter that has been silent for several round trips is not about to reply.
+        let is_overdue =
+            tally.end.is_some() || (period.1 - period.0).0 > 3 * self.run.cluster.plan().round_trip().0;
+        let absent = Vec::from_iter(
+            gaps.iter().filter(|(_, gap)| gap.is_final() || is_overdue && *gap == Gap::Silent).copied(),
+        );
+        let is_short =
+            count.total.saturating_sub(absent.iter().map(|(node, _)| count.weight_of(*node)).sum())
+                < count.needed;
+        let conclusion =
+            || Some(Account { round: self.shown(round), ..Account::of(self.conclusion(round)?) });
+        if round.kind?.needs == Needs::Component && is_refused {
+            conclusion()
+        } else if is_hopeless {
+            self.shortfall(round, tally, &of_voters)
+        } else if let Some(stop) = stop {
+            self.interruption(round, tally, stop)
+        } else {
+            let shortfall = || self.shortfall(round, tally, &absent).filter(|_| is_short || is_refused);
+            self.lateness(round, tally, &gaps)
+                .or_else(shortfall)
+                .or_else(|| conclusion().filter(|_| is_refused))
+        }
+    }
+
+    /// Says which votes are missing, and quotes a refusal or else the asker's reaction.
+    fn shortfall(&self, round: &Round, tally: &Tally, gaps: &[(NodeId, Gap<'_>)]) -> Option<Account> {
+        let (obstacles, account) = self.obstacles(round, gaps)?;
+        let (node, votes, needed, name) =
+            (tally.node, tally.count.votes, tally.count.needed, self.name(round));
+        let clause = match round.kind?.needs {
+            Needs::WritePath => words!(
+                "{obstacles}, so {node} keeps waiting for confirmation of {name} (it has {votes}, and needs {needed})",
+                obstacles,
+                node,
+                votes,
+                needed,
+                name
+            ),
+            Needs::Nothing | Needs::Quorum(_) | Needs::Owners(_) | Needs::Everyone | Needs::Component => {
+                words!(
+                    "{obstacles}, so {node} has {votes} of the {needed} votes that it needs for {name}",
+                    obstacles,
+                    node,
+                    votes,
+                    needed,
+                    name
+                )
+            }
+        };
+        let refusal =
+            gaps.iter().find_map(|(_, gap)| if let Gap::Refused(rule) = gap { *rule } else { None });
+        // Without a quorum, an asker only tries again or gives way, which explains nothing.
+        let reaction = || self.conclusion(round).filter(|_| tally.count.weights.is_none());
+        Some(account.then(Some(clause)).then(refusal.map(|rule| self.run.step(rule)).or_else(reaction)))
+    }
+
+    /// Says that the asker stops before it has its votes.
+    fn interruption(&self, round: &Round, tally: &Tally, stop: &Fault) -> Option<Account> {
+        let (node, ms) = (tally.node, at_ms(stop.from));
+        let clause = match stop.kind {
+            _ if !self.run.is_relevant(stop) => return None,
+            FaultKind::Pause { .. } => words!(
+                "{state} while it waits for the replies to {name}",
+                state = self.run.state(stop),
+                name = self.name(round)
+            ),
+            FaultKind::Crash { .. }
+            | FaultKind::Partition { .. }
+            | FaultKind::Cut { .. }
+            | FaultKind::Slow { .. }
+            | FaultKind::Loss { .. }
+            | FaultKind::Jump { .. } => words!(
+                "{node} goes down at {ms} ms, when it has only {votes} of the {needed} replies that it needs for “{title}”",
+                node,
+                ms,
+                votes = tally.count.votes,
+                needed = tally.count.needed,
+                title = self.title(round)
+            ),
+        };
+        Some(Account { round: self.shown(round), ..Account::of(clause).blaming([stop]) })
+    }
+
+    /// Says that the votes which would complete the round come too late, with both times.
+    fn lateness(&self, round: &Round, tally: &Tally, gaps: &[(NodeId, Gap<'_>)]) -> Option<Account> {
+        let late = gaps.iter().filter_map(|(node, gap)| {
+            if let Gap::Late(takes, is_reply, fault) = gap {
+                Some((*takes, *is_reply, *fault, *node))
+            } else {
+                None
+            }
+        });
+        let (mut late, mut votes) = (Vec::from_iter(late), tally.count.votes);
+        late.sort_by_cached_key(|(takes, ..)| takes.0);
+        let (takes, is_reply, fault, _) = late.into_iter().find(|(.., node)| {
+            votes += tally.count.weight_of(*node);
+            votes >= tally.count.needed
+        })?;
+        let ((from, until), node, name) = (self.period(round), tally.node, self.name(round));
+        let fault = fault.filter(|fault| self.run.is_relevant(fault));
+        let how_long = match is_reply {
+            true => words!("replies to {name} take {ms} ms", name, ms = ms(takes)),
+            false => words!("the request {name} takes {ms} ms to arrive", name, ms = ms(takes)),
+        };
+        let clause = match tally.result {
+            RoundResult::Abandoned => {
+                words!("{how_long}, but {node} gives up after {ms} ms", how_long, node, ms = ms(until - from))
+            }
+            RoundResult::Open if fault.is_some() && is_reply => how_long,
+            RoundResult::Open | RoundResult::Won | RoundResult::Refused => return None,
+        };
+        let clause = fault.map_or(clause.clone(), |fault| {
+            words!("because of {fault}, {clause}", fault = self.run.dated(fault), clause)
+        });
+        // The asker only waits for the slow votes because others are missing.
+        let others = Vec::from_iter(gaps.iter().filter(|(_, gap)| gap.is_final()).copied());
+        let others = self.obstacles(round, &others).map(|(clause, account)| account.then(Some(clause)));
+        Some(Account { round: self.shown(round), ..Account::of(clause).blaming(fault) }.and(others))
+    }
+
+    /// Says that a round is won although some votes cannot come; `None` if all of them can.
+    pub(super) fn margin(&self, round: &Round, gaps: &[(NodeId, Gap<'_>)]) -> Option<Account> {
+        let (count, name) = (&round.tally()?.count, self.name(round));
+        let gaps = Vec::from_iter(
+            gaps.iter().filter(|(_, gap)| gap.fault().is_some() || matches!(gap, Gap::Dropped(_))).copied(),
+        );
+        let (obstacles, account) = self.obstacles(round, &gaps)?;
+        let left =
+            count.total - gaps.iter().map(|(node, _)| count.weight_of(*node)).sum::<u32>().min(count.total);
+        let clause = words!(
+            "{obstacles}, but {name} does not need that: {left} of {total} votes remain, and it needs {needed}",
+            obstacles,
+            name,
+            left,
+            total = count.total,
+            needed = count.needed
+        );
+        (left >= count.needed).then(|| account.then(Some(clause)))
+    }
+
+    /// Says with whose votes a round is won.
+    pub(super) fn success(&self, round: &Round) -> Option<Account> {
+        let Tally { node, count, end, .. } =
+            round.tally().filter(|tally| tally.result == RoundResult::Won)?;
+        let clause = words!(
+            "“{title}” needs {needed} of {total} votes, and {node} has them at {ms} ms, from {voters}",
+            node = *node,
+            title = self.title(round),
+            ms = at_ms(self.run.time((*end)?)),
+            voters = weighted(count),
+            total = count.total,
+            needed = count.needed
+        );
+        (!count.yes.is_empty()).then(|| Account { round: self.shown(round), ..Account::of(clause) })
+    }
+}

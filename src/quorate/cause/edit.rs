@@ -1,0 +1,354 @@
+//! Explains the findings of a comparison, the most important first, until one has a cause.
+
+use super::Cause;
+use super::account::Account;
+use super::bar::Shown;
+use super::parting::Pair;
+use super::request::name;
+use super::run::{Reading, Run, as_clause, at_ms, nodes};
+use crate::explain::{Comparison, Fact, Focus, Period, Subject, listed};
+use crate::model::{NodeId, OutageCause, Time};
+use crate::rounds::{Round, RoundResult};
+use crate::scenario::{Scenario, Words, words};
+use crate::sim::{Cluster, FaultKind};
+use crate::verdict::{Configuration, Request, RunResult, Tenure};
+
+/// The sentences of a gain, from which on the original run gets none.
+const SENTENCES_MAX: usize = 3;
+
+impl Cause {
+    /// Explains a comparison without the original run, which would take too long to compute again.
+    pub(crate) fn of_edited(comparison: &Comparison, scenario: &Scenario, run: &dyn Cluster) -> Self {
+        let run = Run::new(scenario, run);
+        let mut own = comparison.focuses.iter().filter(|focus| !focus.is_of_original);
+        Self::of(own.find_map(|focus| run.alone(&focus.subject)).unwrap_or_default(), None)
+    }
+}
+
+impl Run<'_> {
+    /// Explains a subject of this run without looking at another.
+    fn alone(&self, subject: &Subject) -> Option<Account> {
+        let witness = || {
+            self.summary
+                .witness
+                .as_ref()
+                .map(|witness| Account::of(as_clause(&|lang| witness.sentence(lang))))
+        };
+        match subject {
+            Subject::Loss(write) => self.loss(write).or_else(witness),
+            Subject::Violation => witness(),
+            Subject::Request(request) => self.request(request),
+            Subject::Outage(period) => self.outage(period),
+            Subject::Rules(fact) => rules(fact, &self.summary.configuration).map(Account::of),
+            Subject::Reply(_) | Subject::Result | Subject::Point(_) | Subject::Takeover(_) => None,
+        }
+    }
+
+    /// Explains a finding about this run and its original.
+    pub(super) fn finding(&self, focus: &Focus, original: &Run<'_>) -> Option<Account> {
+        let at = focus.at.unwrap_or(self.summary.end);
+        match &focus.subject {
+            Subject::Reply(request) => self.reply(self.summary.counterpart(request)?, original),
+            Subject::Result => self.result(original),
+            Subject::Point(at) => self.point(*at, focus.is_of_original, original),
+            Subject::Takeover(tenure) => self.takeover(tenure, focus.is_of_original, original),
+            Subject::Violation => {
+                let parting = Pair::new(self, original, at).parting(None).unwrap_or_default();
+                Some(match focus.is_of_original {
+                    true => parting.first(2).and(original.alone(&focus.subject).map(Account::of_original)),
+                    false => parting.first(1).and(self.alone(&focus.subject)),
+                })
+            }
+            subject if focus.is_of_original => self.gain(subject, original, at),
+            Subject::Loss(_) | Subject::Request(_) | Subject::Outage(_) | Subject::Rules(_) => {
+                self.alone(&focus.subject)
+            }
+        }
+    }
+
+    /// Explains why something that goes wrong in the original run goes better in this one.
+    fn gain(&self, subject: &Subject, original: &Run<'_>, at: Time) -> Option<Account> {
+        let before = original.alone(subject)?;
+        let (moved, kept) = (self.moved(&before.faults), self.kept(&before.faults));
+        let own_rule =
+            || self.own_rule(original, self.summary.end).map(|rule| Account::of(self.timed_step(rule)));
+        let same_round = || {
+            let reading = self.read_around(at);
+            let round = reading.find(before.round.as_ref()?.key, false)?;
+            match round.tally() {
+                None => {
+                    Some(Account::of(words!("{name} now needs no confirmation", name = reading.name(round))))
+                }
+                Some(_) => {
+                    let margin = reading
+                        .margin(round, &reading.gaps(round))
+                        .filter(|_| round.tally().is_some_and(|tally| tally.result == RoundResult::Won));
+                    margin.or_else(|| {
+                        Some(self.despite(moved, reading.period(round).1, reading.success(round)?))
+                    })
+                }
+            }
+        };
+        // The fault may no longer matter because of an earlier difference, such as another leader.
+        let is_spared = || {
+            let pair = moved.is_none().then(|| Pair::new(self, original, at));
+            let parting = pair.and_then(|pair| {
+                pair.parting(None).map(|parting| parting.first(1).and(pair.other_leader())).or_else(own_rule)
+            });
+            parting
+                .unwrap_or_default()
+                .first(2)
+                .and(moved.or(kept).map(|fault| self.harmless_fault(fault).first(1)))
+        };
+        let now = match subject {
+            Subject::Loss(write) => {
+                if let Some(rescue) = self.rescue(write, original) {
+                    return Some(rescue);
+                }
+                own_rule().unwrap_or_default()
+            }
+            Subject::Outage(period) => {
+                let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
+                let shorter = self.shorter(period).and_then(|period| self.outage(&period));
+                shorter.or_else(|| same_round().filter(|_| !is_leaderless)).unwrap_or_else(is_spared)
+            }
+            Subject::Request(request) => {
+                let own = self.summary.counterpart(request);
+                let completes = || {
+                    let at = own?.succeeded()?;
+                    let clause =
+                        words!("{request} now succeeds at {ms} ms", request = name(request), ms = at_ms(at));
+                    let fault = moved
+                        .or(kept.filter(|fault| at <= fault.from))
+                        .filter(|fault| !fault.lasts_at(at))?;
+                    Some(self.despite(Some(fault), at, Account::of(clause)))
+                };
+                let disturbed = own.filter(|own| own.is_disturbed()).and_then(|own| self.request(own));
+                disturbed.or_else(same_round).or_else(completes).unwrap_or_else(is_spared)
+            }
+            Subject::Violation
+            | Subject::Reply(_)
+            | Subject::Result
+            | Subject::Point(_)
+            | Subject::Takeover(_)
+            | Subject::Rules(_) => Account::default(),
+        };
+        // What both runs have in common is said once. Of a longer outage, the end is what differs.
+        let (mut before, count) = (before, SENTENCES_MAX.saturating_sub(now.clauses.len()));
+        before.clauses.retain(|clause| !now.clauses.contains(clause));
+        if matches!(subject, Subject::Outage(_)) && now.round.is_some() && moved.is_some() {
+            before.clauses.drain(..before.clauses.len().saturating_sub(1));
+        }
+        Some(now.and(Some(before.first(count).of_original())))
+    }
+
+    /// The period of this run that is most like a longer one of the original.
+    fn shorter(&self, period: &Period) -> Option<Period> {
+        let all = self.summary.outages.iter().flat_map(Period::all).filter(|own| own.shard == period.shard);
+        let overlap =
+            |own: &Period| own.until.min(period.until).0.saturating_sub(own.from.max(period.from).0);
+        all.filter(|own| overlap(own) > 0 || own.cause.id() == period.cause.id()).max_by_key(overlap)
+    }
+
+    /// Explains the value that a request returns, by the first round that its node begins for it.
+    fn reply(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
+        let (at, node, _) = request.operation.returned?;
+        let pair = Pair::new(self, original, at);
+        let is_own = |round: &&Round| {
+            round.tally().is_some_and(|tally| tally.node == node && tally.result == RoundResult::Won)
+                && (request.operation.called..at).contains(&pair.now.period(round).0)
+        };
+        let deciding = pair.now.all.rounds.iter().find(is_own);
+        let conclusion =
+            deciding.filter(|round| round.index.is_none()).and_then(|round| pair.now.conclusion(round));
+        // An earlier request may not even get to its first round.
+        let fails_now = |own: &&Request| {
+            own.operation.called < at
+                && own.is_disturbed() != original.summary.counterpart(own).is_some_and(Request::is_disturbed)
+        };
+        let earlier = || {
+            let own = self.summary.requests.iter().find(fails_now)?;
+            let succeeds = || {
+                Some(Account::of(words!(
+                    "{request} now succeeds at {ms} ms",
+                    request = name(own),
+                    ms = at_ms(own.ended()?)
+                )))
+            };
+            if own.is_disturbed() { self.request(own) } else { succeeds() }
+        };
+        Some(pair.parting(deciding).or_else(earlier)?.first(2).concluding(conclusion))
+    }
+
+    /// Explains another chosen value, another outcome of a transaction, or another mean.
+    fn result(&self, original: &Run<'_>) -> Option<Account> {
+        let result = self.summary.result.as_ref();
+        let until = if let Some((RunResult::Chosen(_), at)) = result { *at } else { self.summary.end };
+        let first_change = self.cluster.trace().parts_from(original.cluster.trace()).unwrap_or(until);
+        // Transactions may go on for much longer than the part that is read.
+        let mut pair = Pair::new(self, original, until.min(first_change));
+        pair.extend_to(until);
+        let deciding =
+            matches!(result, Some((RunResult::Chosen(_), _))).then(|| pair.now.fixing_round(until)).flatten();
+        let own_rule = || self.own_rule(original, until).map(|rule| self.timed_step(rule));
+        let conclusion = deciding.and_then(|round| pair.now.conclusion(round)).or_else(own_rule);
+        if let Some(account) = self.missed_update(original) {
+            return Some(account);
+        }
+        let disturbed = || self.request(self.summary.requests.iter().find(|one| one.is_disturbed())?);
+        let parting = self.starting_values(original).or_else(|| pair.parting(deciding)).or_else(disturbed);
+        // The conclusion belongs to this run, so it comes before what is said about the original.
+        let parting = parting.or_else(|| Some(Account::of(conclusion.clone()?)))?;
+        Some(parting.concluding(conclusion))
+    }
+
+    /// Says that a node crashes in the middle of a round of averaging. Lost messages of later rounds cancel out.
+    fn missed_update(&self, original: &Run<'_>) -> Option<Account> {
+        let Some((RunResult::Mean(..), _)) = self.summary.result else { return None };
+        let fault = self
+            .changed(original, &[])
+            .filter(|fault| matches!(fault.kind, FaultKind::Crash { .. }) && fault.from > Time(0))?;
+        let node =
+            NodeId::all(self.cluster.rule().nodes()).find(|node| self.impairment(fault).stops(*node))?;
+        let reading = self.read(fault.from, fault.from);
+        let round = reading.all.rounds.iter().rfind(|round| round.askers.contains(node))?;
+        let clause = words!(
+            "{fault} comes after {node} has sent its value for “{title}”, but before its own update. Only its neighbours move, and any such one-sided step shifts the mean",
+            fault = self.dated(fault),
+            node,
+            title = reading.title(round)
+        );
+        Some(Account::of(clause).blaming([fault]))
+    }
+
+    /// Says that averaging starts from other values.
+    fn starting_values(&self, original: &Run<'_>) -> Option<Account> {
+        let [now, before] = [self, original].map(|run| run.cluster.rule().weights());
+        let sum = |weights: &[u8]| weights.iter().copied().map(u32::from).sum::<u32>();
+        (matches!(self.summary.result, Some((RunResult::Mean(..), _))) && now != before).then(|| {
+            Account::of(words!(
+                "the nodes converge to the mean of their {count} starting values, whose sum is now {sum} instead of {before}",
+                count = now.len(), sum = sum(now), before = sum(before)
+            ))
+        })
+    }
+
+    /// Explains a point of the protocol that only one run reaches.
+    fn point(&self, at: Time, is_of_original: bool, original: &Run<'_>) -> Option<Account> {
+        let (run, pair) = (if is_of_original { original } else { self }, Pair::new(self, original, at));
+        let trace = run.cluster.trace();
+        let events = trace.events_until(Time(at.0.saturating_sub(1))) + 1..=trace.events_until(at);
+        let rule = events.filter_map(|event| run.rule_in(event)).rev().max_by_key(|rule| run.notice(*rule));
+        // The step at which a point is reached is often an ordinary one. A rule that the other run never uses says more.
+        let rule = run.own_rule(if is_of_original { self } else { original }, run.summary.end).or(rule);
+        let step = rule.map(|rule| Account::of(run.timed_step(rule)));
+        let parting = rule
+            .and_then(|rule| pair.other_arrival(trace.event_of(rule), is_of_original))
+            .or_else(|| pair.parting(None));
+        match is_of_original {
+            true => Some(
+                parting.unwrap_or_default().without_original().first(2).and(step.map(Account::of_original)),
+            ),
+            false => parting
+                .map(|parting| parting.first(2).concluding(rule.map(|rule| run.timed_step(rule))))
+                .or(step),
+        }
+    }
+
+    /// Explains why a node comes to lead, or to hold a lock, in only one run.
+    fn takeover(&self, tenure: &Tenure, is_of_original: bool, original: &Run<'_>) -> Option<Account> {
+        let (run, other, at) =
+            if is_of_original { (original, self, tenure.from.0) } else { (self, original, tenure.from.0) };
+        let pair = Pair::new(self, original, at);
+        let deciding = pair.now.ending_in(tenure.from.1).filter(|_| !is_of_original);
+        let rival = other
+            .summary
+            .leaders
+            .iter()
+            .chain(&other.summary.lock_holders)
+            .filter(|own| own.node != tenure.node);
+        let rival = rival.min_by_key(|own| own.from.0.0.abs_diff(at.0)).filter(|_| !is_of_original);
+        let is_new = |fault: &&_| self.is_relevant(fault) && !original.cluster.plan().faults.contains(fault);
+        let stopped =
+            rival.and_then(|rival| self.stop_of(rival.node, (rival.from.0, rival.from.0))).filter(is_new);
+        let step = || {
+            run.decision_behind(tenure.from.1)
+                .filter(|_| deciding.is_none())
+                .or(run.rule_in(tenure.from.1))
+                .map(|rule| run.timed_step(rule))
+        };
+        let outage = run.summary.outages.iter().flat_map(Period::all).find(|period| period.until == at);
+        if is_of_original {
+            let before = outage.map(Subject::Outage).and_then(|outage| self.gain(&outage, original, at));
+            return before.or_else(|| {
+                Some(
+                    pair.parting(None)
+                        .unwrap_or_default()
+                        .first(2)
+                        .and(step().map(|step| Account::of(step).of_original())),
+                )
+            });
+        }
+        let state = stopped.map(|fault| Account::of(self.state(fault)).blaming([fault]));
+        let election = || deciding.and_then(|round| pair.now.success(round));
+        let parting = pair.parting(deciding).filter(|parting| parting.round.is_some() || outage.is_none());
+        match parting.or(state) {
+            Some(parting) if parting.round.as_ref().is_some_and(Shown::is_won) => Some(parting),
+            Some(parting) => Some(parting.first(2).concluding(step())),
+            None => outage
+                .and_then(|period| self.outage(&period))
+                .or_else(election)
+                .or_else(|| step().map(Account::of)),
+        }
+    }
+}
+
+impl Reading<'_> {
+    /// The round that fixes the value which is chosen at a time: the one with which the winning proposer prepares.
+    fn fixing_round(&self, chosen: Time) -> Option<&Round> {
+        let is_won = |round: &&Round| round.tally().is_some_and(|tally| tally.result == RoundResult::Won);
+        let accept = self.all.rounds.iter().filter(is_won).rfind(|round| self.period(round).0 < chosen)?;
+        self.ending_in(self.run.cluster.trace().event_of(accept.start)).or(Some(accept))
+    }
+}
+
+/// Says why the quorum rules have a property.
+fn rules(fact: &Fact, rules: &Configuration) -> Option<Words> {
+    if let Fact::LoneForker(Some(node)) = fact {
+        Some(words!(
+            "two quorums may have only {node} in common, and it could cast conflicting votes",
+            node = *node
+        ))
+    } else if let (Fact::DisjointQuorums(_), Some(gap)) = (fact, rules.gap()) {
+        let [one, other] = gap.quorums.map(|quorum| Words::each(|lang| listed(quorum, lang)));
+        Some(words!(
+            "the quorums ({one}) and ({other}) do not overlap, so {harm}",
+            one,
+            other,
+            harm = gap.why
+        ))
+    } else if let (Fact::SmallestQuorum(_), Some((quorum, votes, needed))) = (fact, rules.heaviest_quorum()) {
+        Some(words!(
+            "{nodes} can form a quorum alone, with {votes} votes ({needed} needed)",
+            needed,
+            nodes = nodes(quorum),
+            votes
+        ))
+    } else if let (Fact::ByzantineWeightTolerated(weight), Some((needed, total))) = (fact, rules.threshold())
+    {
+        Some(words!(
+            "a quorum needs {needed} of {total} votes, so any two share at least {shared}, and one of those must be honest",
+            needed,
+            total,
+            shared = weight + 1
+        ))
+    } else {
+        let (lost, left, needed) = rules.fatal_crashes().filter(|(lost, ..)| !lost.is_empty())?;
+        Some(words!(
+            "a quorum needs {needed} votes, but losing {nodes} would leave {left}",
+            needed,
+            nodes = nodes(lost),
+            left
+        ))
+    }
+}

@@ -1,0 +1,181 @@
+//! Explains why an edit makes no difference: the margin that a fault leaves, or the way in which it acts as before.
+
+use super::account::Account;
+use super::run::{Reading, Run, at_ms};
+use super::votes::Gap;
+use crate::explain::Period;
+use crate::model::rounds::Needs;
+use crate::model::{NodeId, Time};
+use crate::rounds::{Round, RoundResult};
+use crate::scenario::words;
+use crate::sim::Fault;
+
+impl Run<'_> {
+    /// What a fault of this run does, if the outcome does not depend on it.
+    pub(super) fn harmless_fault(&self, fault: &Fault) -> Account {
+        let periods = self
+            .summary
+            .outages
+            .iter()
+            .flat_map(|outage| Period::all(outage).map(move |period| (outage, period)));
+        let mut caused = periods
+            .filter(|(_, period)| fault.lasts_at(period.from))
+            .filter(|(outage, period)| self.faults_behind(outage, period).1.contains(&fault));
+        let reading = self.read(fault.from, self.summary.end);
+        let touches = |gap: &Gap<'_>| gap.fault() == Some(fault);
+        let interrupted = || {
+            let is_stopped = |round: &&Round| {
+                reading.counter(round).and_then(|node| self.stop_of(node, reading.period(round)))
+                    == Some(fault)
+            };
+            reading.all.rounds.iter().filter(is_stopped).find_map(|round| reading.failure(round))
+        };
+        let message = || {
+            let (message, gap) = reading
+                .all
+                .messages
+                .iter()
+                .find_map(|one| Some((one, self.loss_of(one, false).filter(touches)?)))?;
+            // A message that is sent again does no harm.
+            let is_copy = |other: &&crate::rounds::Message| {
+                (other.to, other.fact.code) == (message.to, message.fact.code) && other.sent > message.sent
+            };
+            let arrival = reading
+                .all
+                .messages
+                .iter()
+                .filter(is_copy)
+                .find(|other| other.loss(self.cluster.trace()).is_none())
+                .and_then(|other| other.end);
+            let again = arrival
+                .map(|arrival| words!("the next one arrives at {ms} ms", ms = at_ms(self.time(arrival))));
+            Some(reading.stopped(message, gap).then(again))
+        };
+        let idle = || {
+            let last = self.summary.requests.iter().map(|one| one.ended().unwrap_or(self.summary.end)).max();
+            let leader = self
+                .summary
+                .leaders
+                .iter()
+                .rfind(|leader| leader.from.0 <= fault.from)
+                .filter(|_| self.summary.shards.len() == 1);
+            let stops = |node: NodeId| self.impairment(fault).stops(node);
+            let is_follower = self.cluster.rule().voters().iter().any(stops)
+                && leader.is_some_and(|leader| !stops(leader.node));
+            let clause = match last {
+                _ if fault.from >= self.summary.end => {
+                    words!("{fault} begins after the run has ended", fault = self.dated(fault))
+                }
+                Some(last) if last <= fault.from => {
+                    words!(
+                        "{fault} only begins after the last request has been answered, at {ms} ms",
+                        fault = self.dated(fault),
+                        ms = at_ms(last)
+                    )
+                }
+                _ if is_follower => words!(
+                    "{state}, but it is not the leader, and no round needs it in that time",
+                    state = self.state(fault)
+                ),
+                Some(_) | None => {
+                    words!("{state}, but this stops no request and no vote", state = self.state(fault))
+                }
+            };
+            Account::of(clause)
+        };
+        let outage = caused.next().and_then(|(_, period)| self.outage(&period));
+        let request = || {
+            let mut waiting =
+                self.summary.requests.iter().filter(|one| one.ended().is_none_or(|at| at > fault.from));
+            let first = waiting.find(|one| {
+                self.impairment(fault).stops(one.operation.node)
+                    && fault.until.is_none_or(|until| one.operation.called < until)
+            })?;
+            self.request(first).filter(|account| account.faults.contains(fault))
+        };
+        let account = outage
+            .or_else(interrupted)
+            .or_else(request)
+            .or_else(|| reading.closest(fault.from, &touches))
+            .or_else(message)
+            .unwrap_or_else(idle);
+        Account { faults: Vec::new(), ..account }
+    }
+
+    /// The same for a fault that was at another time in the original run.
+    pub(super) fn harmless_move(&self, fault: &Fault, original: &Run<'_>, old: &Fault) -> Account {
+        let (mut now, before) = (self.harmless_fault(fault), original.harmless_fault(old));
+        let is_alike =
+            now.round.as_ref().zip(before.round.as_ref()).is_some_and(|(now, before)| now.is_like(before));
+        if let Some(clause) = now.clauses.first_mut().filter(|_| is_alike) {
+            *clause = words!("as before, {clause}", clause = std::mem::take(clause));
+        }
+        now
+    }
+
+    /// Why other weights or thresholds make no difference.
+    pub(super) fn harmless_votes(&self, original: &Run<'_>) -> Option<Account> {
+        let (rules, reading) = (&self.summary.configuration, self.read(Time(0), self.summary.end));
+        if rules.is_unanimous() {
+            return Some(Account::of(words!("every participant must agree, so weights make no difference")));
+        }
+        let weighs = |round: &&Round| {
+            round.tally().is_some_and(|tally| tally.count.weights.is_some())
+                || round.kind.is_some_and(|kind| kind.needs == Needs::Component)
+        };
+        let spare = |round: &&Round| {
+            round.tally().map(|tally| {
+                (tally.result != RoundResult::Won, tally.count.total.saturating_sub(tally.count.needed))
+            })
+        };
+        let Some(first) = reading.all.rounds.iter().filter(weighs).min_by_key(spare) else {
+            let is_same = self.cluster.trace().parts_from(original.cluster.trace()).is_none();
+            return is_same.then(|| {
+                Account::of(words!("no node counts votes in this run, so weights make no difference"))
+            });
+        };
+        let is_dynamic = first.tally().is_some_and(|tally| tally.count.weights.is_none());
+        let closest = if is_dynamic {
+            reading.conclusion(first).map(Account::of)
+        } else {
+            reading.closest(Time(0), &|gap| gap.fault().is_some())
+        };
+        closest.or_else(|| reading.success(first)).or_else(|| reading.failure(first))
+    }
+
+    /// What another setting changes, if not the outcome.
+    pub(super) fn harmless_setting(&self, original: &Run<'_>) -> Option<Account> {
+        let Some(_) = self.cluster.trace().parts_from(original.cluster.trace()) else {
+            return Some(Account::of(words!(
+                "no step of this run depends on the change: both runs are identical"
+            )));
+        };
+        let now = self.own_rule(original, self.summary.end).map(|rule| Account::of(self.timed_step(rule)));
+        let before = || {
+            Some(Account::of(original.timed_step(original.own_rule(self, self.summary.end)?)).of_original())
+        };
+        let outage = || self.outage(&Period::all(self.summary.longest_outages(1).first()?).last()?);
+        now.or_else(before).or_else(outage)
+    }
+}
+
+impl Reading<'_> {
+    /// Explains the round from a time on in which gaps of some kind leave the smallest margin.
+    fn closest(&self, from: Time, is_wanted: &dyn Fn(&Gap<'_>) -> bool) -> Option<Account> {
+        let tallied =
+            self.all.rounds.iter().filter(|round| round.tally().is_some() && self.period(round).1 >= from);
+        let touched = tallied
+            .map(|round| (round, self.gaps(round)))
+            .filter(|(_, gaps)| gaps.iter().any(|(_, gap)| is_wanted(gap)));
+        let margin = |(round, gaps): &(&Round, Vec<(NodeId, Gap<'_>)>)| {
+            let spare =
+                round.tally().map_or(0, |tally| i64::from(tally.count.total) - i64::from(tally.count.needed));
+            (
+                spare - i64::from(Self::ruled_out(round, gaps).1),
+                round.tally().is_some_and(|tally| tally.result != RoundResult::Won),
+            )
+        };
+        let (round, gaps) = touched.min_by_key(margin)?;
+        self.failure(round).or_else(|| self.margin(round, &gaps))
+    }
+}

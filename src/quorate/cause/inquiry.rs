@@ -1,0 +1,223 @@
+//! Explains an edit in slices. It reruns both scenarios with other seeds to tell luck, and without each edit to tell which of
+//! them matter.
+
+use super::Cause;
+use super::account::Account;
+use super::run::Run;
+use crate::explain::{Comparison, Luck, Subject};
+use crate::model::listed_with_and;
+use crate::model::sliced::{Sliced, pause};
+use crate::scenario::{Deviation, Parameter, Scenario, Words, words};
+use crate::sim::{Cluster, Fault, Moment, Progress};
+use crate::verdict::{RunSummary, Service};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// The work in one slice, in the unit of [`Cluster::advance`].
+const SLICE: u32 = 256;
+/// The number of other seeds. A race that either side can win has little chance of ending alike with nearly all of them.
+const SEEDS: u64 = 6;
+/// The most edits that are taken back one by one, and the most harmless ones that are explained.
+const EDITS_MAX: (usize, usize) = (8, 2);
+
+/// An edited scenario beside its original.
+pub(crate) struct Edit {
+    pub original: Rc<Scenario>,
+    pub edited: Rc<Scenario>,
+    pub comparison: Comparison,
+}
+
+/// Begins to find what is luck in a comparison, and the cause of the rest.
+pub(crate) fn inquire(edit: Edit) -> Sliced<(Luck, Cause)> {
+    Sliced::new(async move {
+        let Edit { original, edited, comparison } = edit;
+        let compare = |luck: &Luck| {
+            Comparison::with_luck(Arc::clone(&comparison.original), Arc::clone(&comparison.edited), luck)
+        };
+        let luck = luck(&original, &edited, &compare(&Luck::default())).await;
+        let edit = Edit { comparison: compare(&luck), original, edited };
+        let reduced = edit.reduced().await;
+        let runs = [finished(&edit.original).await, finished(&edit.edited).await];
+        (luck, edit.cause(&reduced, runs))
+    })
+}
+
+async fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+    let mut run = scenario.run();
+    while Service::advance_with(&mut *run, SLICE) == Progress::Running {
+        pause().await;
+    }
+    pause().await;
+    run
+}
+
+async fn summary(scenario: &Scenario) -> Arc<RunSummary> {
+    RunSummary::of(&*finished(scenario).await)
+}
+
+async fn luck(original: &Scenario, edited: &Scenario, comparison: &Comparison) -> Luck {
+    if !comparison.may_be_luck() {
+        return Luck::default();
+    }
+    let mut others = Vec::new();
+    for offset in 1..=SEEDS {
+        // If the seed itself was edited, nothing else tells the runs apart.
+        let seed = original.seed.wrapping_add(offset);
+        let [before, now] = [original, edited].map(|scenario| Scenario { seed, ..scenario.clone() });
+        others.push(Comparison::new(summary(&before).await, summary(&now).await));
+    }
+    comparison.luck_among(&others)
+}
+
+impl Edit {
+    fn edits(&self, scenario: &Scenario) -> Vec<Deviation> {
+        if scenario.weights.len() == self.original.weights.len() {
+            Deviation::all(&self.original, scenario)
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// The edited scenario without the edits that its first finding does not need.
+    async fn reduced(&self) -> Scenario {
+        let (mut reduced, count) = (Scenario::clone(&self.edited), self.edits(&self.edited).len());
+        for index in (0..count).rev().filter(|_| count <= EDITS_MAX.0 && !self.comparison.is_same()) {
+            let edits = self.edits(&reduced);
+            let Some(without) =
+                edits.get(index).filter(|_| edits.len() > 1).and_then(|edit| self.without(*edit, &reduced))
+            else {
+                continue;
+            };
+            let comparison = Comparison::new(Arc::clone(&self.comparison.original), summary(&without).await);
+            if self.comparison.is_repeated_in(&comparison) {
+                reduced = without;
+            }
+        }
+        reduced
+    }
+
+    /// A scenario without one of its edits; `None` if that is not valid.
+    fn without(&self, edit: Deviation, scenario: &Scenario) -> Option<Scenario> {
+        if let Deviation::Weight(node) = edit {
+            return Parameter::Weight(node).with(scenario, self.original.weights[node.index()].into());
+        }
+        let mut reverted = scenario.unsaid();
+        edit.revert(&self.original, &mut reverted);
+        crate::scenario::from_json(&crate::scenario::to_json(&reverted)).is_ok().then_some(reverted)
+    }
+
+    fn cause(&self, reduced: &Scenario, mut runs: [Box<dyn Cluster>; 2]) -> Cause {
+        // The headings of rounds name entries as far as the logs still have them.
+        runs.iter_mut().for_each(|run| run.seek(Moment::Time(run.end())));
+        let (before, now, needed) = (&runs[0].plan().faults, &runs[1].plan().faults, reduced.plan().faults);
+        let irrelevant = Vec::from_iter(now.iter().filter(|fault| !needed.contains(fault)).cloned());
+        // A fault that was moved without an effect may still be a part of the cause.
+        let irrelevant = Vec::from_iter(
+            irrelevant
+                .into_iter()
+                .filter(|fault| before.iter().all(|old| old.kind != fault.kind || now.contains(old))),
+        );
+        let original = Run { is_original: true, ..Run::new(&self.original, &*runs[0]) };
+        let edited = Run { irrelevant, ..Run::new(&self.edited, &*runs[1]) };
+        let mut account = self
+            .comparison
+            .focuses
+            .iter()
+            .find_map(|focus| edited.finding(focus, &original).filter(|one| !one.clauses.is_empty()));
+        let relevant = self.edits(reduced);
+        if !self.comparison.is_same()
+            && relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_)))
+        {
+            account = Some(edited.with_setting(account.unwrap_or_default(), &original));
+        }
+        if self.comparison.is_about_luck() {
+            let chance = words!(
+                "this is luck: the difference comes from random timeouts and delays, and disappears with other seeds"
+            );
+            account = Some(Account::of(chance).and(account.map(|account| account.first(2))));
+        } else if self.comparison.is_same() {
+            // If the same failure remains, it explains why the edit does not help.
+            let failure = account.unwrap_or_default();
+            account = Some(
+                self.harmless(&edited, &original, &failure.faults).unwrap_or_default().and(Some(failure)),
+            );
+        }
+        // What the rules tolerate takes one short sentence, so it is explained beside another finding.
+        let rules =
+            self.comparison.focuses.iter().skip(1).find(|focus| matches!(focus.subject, Subject::Rules(_)));
+        account = account.map(|account| match account.clauses.len() {
+            1 | 2 => {
+                account.concluding(rules.and_then(|focus| edited.finding(focus, &original)?.clauses.pop()))
+            }
+            _ => account,
+        });
+        let is_reduced = relevant.len() < self.edits(&self.edited).len() && !self.comparison.is_about_luck();
+        let names = Vec::from_iter(relevant.iter().map(|edit| self.name(*edit, reduced, &edited)));
+        let listed =
+            |lang| listed_with_and(&Vec::from_iter(names.iter().map(|name| name.get(lang).to_owned())), lang);
+        let account =
+            account.unwrap_or_default().then(is_reduced.then(|| {
+                words!("changing only {edits} is enough to cause this", edits = Words::each(listed))
+            }));
+        let other = if account.round.as_ref().is_some_and(|round| round.is_of_original) {
+            &edited
+        } else {
+            &original
+        };
+        Cause::of(account, Some(other))
+    }
+
+    /// Says why the edits make no difference, apart from those of faults whose effect is `known`.
+    fn harmless(&self, edited: &Run<'_>, original: &Run<'_>, known: &[Fault]) -> Option<Account> {
+        let edits = self.edits(&self.edited);
+        let explain = |edit: &Deviation| match *edit {
+            Deviation::Fault((old, Some(index))) if self.edited.faults[index].enabled => {
+                let fault = Some(&self.edited.faults[index].fault).filter(|fault| !known.contains(fault))?;
+                Some(old.map_or_else(
+                    || edited.harmless_fault(fault),
+                    |old| edited.harmless_move(fault, original, &self.original.faults[old].fault),
+                ))
+            }
+            Deviation::Fault((Some(index), _)) => {
+                Some(original.harmless_fault(&self.original.faults[index].fault).of_original())
+            }
+            Deviation::Weight(_) | Deviation::Thresholds | Deviation::Nodes => {
+                edited.harmless_votes(original)
+            }
+            Deviation::Setting(_) | Deviation::Flaw(_) | Deviation::Intervention(_) | Deviation::Field(_) => {
+                edited.harmless_setting(original).filter(|_| known.is_empty())
+            }
+            Deviation::Fault((None, _)) => None,
+        };
+        let count = if !known.is_empty() {
+            1
+        } else if edits.len() > 1 {
+            2
+        } else {
+            3
+        };
+        edits
+            .iter()
+            .filter_map(explain)
+            .take(EDITS_MAX.1)
+            .map(|account| account.first(count))
+            .reduce(|one, other| one.and(Some(other)))
+    }
+
+    /// Names an edit of a scenario within a sentence.
+    fn name(&self, edit: Deviation, scenario: &Scenario, run: &Run<'_>) -> Words {
+        match edit {
+            Deviation::Weight(node) => words!("the weight of {node}", node),
+            Deviation::Thresholds => words!("the threshold"),
+            Deviation::Nodes => words!("the number of nodes"),
+            Deviation::Setting(index) => {
+                words!("the setting “{name}”", name = scenario.spec().settings[index].name)
+            }
+            Deviation::Flaw(index) => words!("the flaw “{name}”", name = scenario.spec().flaws[index].name),
+            Deviation::Fault((_, Some(index))) => run.noun(&scenario.faults[index].fault),
+            Deviation::Fault((old, None)) => run.noun(&self.original.faults[old.unwrap_or(0)].fault),
+            Deviation::Intervention(_) => words!("a manual action"),
+            Deviation::Field(name) => words!("the setting “{name}”", name),
+        }
+    }
+}

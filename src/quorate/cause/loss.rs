@@ -1,0 +1,265 @@
+//! Explains a lost write by the pair of rounds that should have shared a node: its replication, and the change of leader.
+
+use super::account::Account;
+use super::request::name;
+use super::run::{Reading, Run, at_ms, nodes};
+use crate::model::{Manner, NodeId, NodeSet, Time};
+use crate::rounds::{Message, Part, Round, RoundResult};
+use crate::scenario::{Words, words};
+use crate::sim::{Fault, FaultKind, Kind};
+use crate::verdict::{Request, Tenure};
+
+/// The way of an acknowledged write to the other nodes.
+struct Copies<'a> {
+    /// The node that acknowledges it, and the time.
+    source: (NodeId, Time),
+    round: Option<&'a Round>,
+    /// The nodes that receive it, each with the time.
+    arrivals: Vec<(NodeId, Time)>,
+}
+
+impl Copies<'_> {
+    fn holders(&self, at: Time) -> NodeSet {
+        self.arrivals
+            .iter()
+            .filter(|(_, arrival)| *arrival <= at)
+            .map(|(node, _)| *node)
+            .chain([self.source.0])
+            .collect()
+    }
+}
+
+impl Reading<'_> {
+    fn copies(&self, write: &Request) -> Option<Copies<'_>> {
+        let (at, node, _) = write.operation.returned?;
+        let is_own = |round: &&Round| {
+            round.askers.contains(node) && (write.operation.called..=at).contains(&self.period(round).0)
+        };
+        let value = write.operation.command.op.value().map(|value| value.to_string());
+        let names_it = |round: &&Round| {
+            self.title(round).en.split([' ', ',']).any(|word| Some(word) == value.as_deref())
+        };
+        let own = self.all.rounds.iter().filter(is_own);
+        let round = own.clone().rfind(names_it).or(own.clone().rfind(|round| round.index.is_some()));
+        let sent =
+            round.into_iter().flat_map(|round| self.messages(round)).filter(|one| one.part == Part::Request);
+        let refused =
+            round.into_iter().flat_map(|round| self.messages(round)).filter(|one| one.part == Part::Refusal);
+        let refused = Vec::from_iter(refused.filter_map(|one| Some(self.all.messages[one.request?].sent)));
+        let arrived =
+            sent.filter(|one| one.loss(self.run.cluster.trace()).is_none() && !refused.contains(&one.sent));
+        let arrivals = arrived.filter_map(|one| Some((one.to, self.run.time(one.end?)))).collect();
+        Some(Copies { source: (node, at), round, arrivals })
+    }
+
+    /// The time at which a node that has missed a write first receives entries again.
+    fn catch_up(&self, copies: &Copies<'_>, node: NodeId) -> Option<Time> {
+        let (trace, spec, round) = (self.run.cluster.trace(), self.run.cluster.spec(), copies.round?);
+        let carries_entries = |one: &&Message| {
+            round
+                .kind
+                .is_some_and(|kind| kind.requests.contains(&spec.messages[usize::from(one.fact.code)].name))
+        };
+        let mut later = self
+            .all
+            .messages
+            .iter()
+            .filter(|one| one.to == node && one.sent > round.start)
+            .filter(carries_entries);
+        Some(self.run.time(later.find(|one| one.loss(trace).is_none())?.end?))
+    }
+
+    /// Says that a node still waits for the confirmation of a write when it goes down.
+    fn unanswered(&self, write: &Request, node: NodeId) -> Option<Words> {
+        let round =
+            self.all.rounds.iter().find(|round| {
+                round.askers.contains(node) && self.period(round).0 >= write.operation.called
+            })?;
+        let end = self.run.record(round.tally()?.end?);
+        (end.kind == Kind::Crash && round.index.is_some()).then(|| {
+            words!(
+                "{node} is still waiting when it goes down at {ms} ms, so it never acknowledges {request}",
+                node,
+                request = name(write),
+                ms = at_ms(end.at())
+            )
+        })
+    }
+}
+
+impl<'a> Run<'a> {
+    /// The crash that can erase what a node has stored at a time, before it leads.
+    fn erasure(&self, node: NodeId, from: Time, until: Time) -> Option<&'a Fault> {
+        let plan = self.cluster.plan();
+        let crashes = plan.faults.iter().filter(|fault| (from..until).contains(&fault.from));
+        let own =
+            crashes.filter(|fault| matches!(fault.kind, FaultKind::Crash { node: own, .. } if own == node));
+        own.min_by_key(|fault| {
+            plan.manner(fault) != Manner::PowerCut && fault.kind == FaultKind::Crash { node, amnesia: false }
+        })
+    }
+
+    /// The leader with which the cluster goes on without a write.
+    fn successor(&self, write: &Request, copies: &Copies<'_>) -> Option<Tenure> {
+        let (leaders, (source, at)) = (&self.summary.leaders, copies.source);
+        let own = leaders.iter().rposition(|leader| leader.node == source && leader.from.0 <= at)?;
+        let later = leaders.iter().filter(|leader| {
+            leader.epoch > leaders[own].epoch || leader.epoch == leaders[own].epoch && leader.from.0 > at
+        });
+        let lacks_it = |leader: &&Tenure| !copies.holders(leader.from.0).contains(leader.node);
+        let has_restarted =
+            |leader: &&Tenure| self.erasure(leader.node, write.operation.called, leader.from.0).is_some();
+        later.clone().find(lacks_it).or(later.clone().find(has_restarted)).copied()
+    }
+
+    /// Why an acknowledged write is lost.
+    pub(super) fn loss(&self, write: &Request) -> Option<Account> {
+        let reading = self.read(write.operation.called, self.summary.end);
+        let copies = reading.copies(write)?;
+        let (successor, (source, at)) = (self.successor(write, &copies)?, copies.source);
+        let (node, taken_over) = (successor.node, successor.from.0);
+        let holders = copies.holders(taken_over.max(at));
+        let acknowledged = match holders.len() {
+            1 => words!(
+                "{source} acknowledges {write} at {ms} ms, although no other node has it",
+                source,
+                write = name(write),
+                ms = at_ms(at)
+            ),
+            _ => words!(
+                "{source} acknowledges {write} at {ms} ms, and only {holders} get it",
+                source,
+                write = name(write),
+                ms = at_ms(at),
+                holders = nodes(holders)
+            ),
+        };
+        let mut account = Account {
+            round: copies.round.and_then(|round| reading.shown(round)),
+            ..Account::of(acknowledged)
+        };
+        // A node that stops waiting says why.
+        let given_up =
+            copies.round.and_then(Round::tally).filter(|tally| tally.result == RoundResult::Abandoned);
+        account = account.then(
+            given_up
+                .and_then(|tally| self.last_notable(self.cluster.trace().event_of(tally.end?)))
+                .map(|rule| self.step(rule)),
+        );
+        if let Some(crash) =
+            self.erasure(node, write.operation.called, taken_over).filter(|_| holders.contains(node))
+        {
+            let clause = words!(
+                "{crash} erases its copy, and {node} takes over at {ms} ms without it",
+                crash = self.dated(crash),
+                node,
+                ms = at_ms(taken_over)
+            );
+            return Some(account.blaming([crash]).then(Some(clause)));
+        }
+        let sent = (write.operation.called, at);
+        let lost = copies.round.and_then(|round| {
+            reading.messages(round).filter(|one| one.to == node).find_map(|one| self.loss_of(one, false))
+        });
+        let fault = lost
+            .and_then(|gap| gap.fault())
+            .or_else(|| self.stop_of(node, sent))
+            .or_else(|| self.cut_of(source, node, sent));
+        let fault = fault.or_else(|| self.stop_of(source, (sent.0, taken_over)));
+        let clause = match fault {
+            Some(fault) => words!(
+                "{fault} keeps it from {node}, which takes over at {ms} ms",
+                fault = self.dated(fault),
+                node,
+                ms = at_ms(taken_over)
+            ),
+            None => words!("{node} takes over at {ms} ms without it", node, ms = at_ms(taken_over)),
+        };
+        Some(account.blaming(fault).then(Some(clause)).then(self.electorate(successor, holders)))
+    }
+
+    /// Says that a leader is elected by nodes of which none has the write.
+    fn electorate(&self, leader: Tenure, holders: NodeSet) -> Option<Words> {
+        let reading = self.read_around(leader.from.0);
+        let count = &reading.ending_in(leader.from.1)?.tally()?.count;
+        count.yes.and(holders).is_empty().then(|| {
+            words!(
+                "it needs {needed} of {total} votes, and gets them from {voters}, where the write is missing",
+                needed = count.needed,
+                total = count.total,
+                voters = nodes(count.yes)
+            )
+        })
+    }
+
+    /// Why a write that the `original` loses is not lost in this run.
+    pub(super) fn rescue(&self, lost: &Request, original: &Run<'_>) -> Option<Account> {
+        let write = self.summary.counterpart(lost)?;
+        let [reading, before] = [self, original].map(|run| run.read(write.operation.called, run.summary.end));
+        let source = lost.operation.returned?.1;
+        if write.succeeded().is_none() {
+            return Some(self.request(write)?.then(reading.unanswered(write, source)));
+        }
+        let (copies, old_copies) = (reading.copies(write)?, before.copies(lost)?);
+        let (old, request) = (original.successor(lost, &old_copies)?, name(write));
+        if copies.source.0 != source {
+            let clause = words!(
+                "{request} is now acknowledged by {node} at {ms} ms",
+                request,
+                node = copies.source.0,
+                ms = at_ms(copies.source.1)
+            );
+            return Some(self.request(write).unwrap_or_default().first(1).then(Some(clause)));
+        }
+        let blamed = original.loss(lost).map(|loss| loss.faults).unwrap_or_default();
+        let fault = self.changed(original, &blamed);
+        let Some(next) = self
+            .summary
+            .leaders
+            .iter()
+            .find(|leader| leader.from.0 > write.operation.called && leader.node != source)
+        else {
+            let fault =
+                fault.or(self.kept(&blamed)).filter(|fault| old.node != source && fault.until.is_some())?;
+            let clause = words!(
+                "{fault} ends before another node takes over, so {source} stays in charge and keeps {request}",
+                fault = self.dated(fault),
+                source,
+                request
+            );
+            return Some(Account::of(clause).blaming([fault]));
+        };
+        let (node, taken_over) = (next.node, at_ms(next.from.0));
+        let arrival = copies
+            .arrivals
+            .iter()
+            .find(|(own, _)| *own == node)
+            .map(|(_, at)| *at)
+            .or_else(|| reading.catch_up(&copies, node))?;
+        let event = words!("{request} reaches {node} at {ms} ms", request, node, ms = at_ms(arrival));
+        let account =
+            Account { round: copies.round.and_then(|round| reading.shown(round)), ..Account::of(event) };
+        Some(match old_copies.holders(old.from.0).contains(node) {
+            // This node had the write in the original run too, so the difference is that it leads.
+            true => {
+                let clause = words!(
+                    "{node}, which has {request}, takes over at {ms} ms instead of {other}",
+                    node,
+                    request,
+                    ms = taken_over,
+                    other = old.node
+                );
+                let step = self
+                    .other_step(original, write.operation.called)
+                    .map(|step| self.account_of(step, original));
+                let state = fault.map(|fault| words!("now {state}", state = self.state(fault)));
+                Account::default().blaming(fault).then(state).and(step).then(Some(clause))
+            }
+            false => self.despite(fault, arrival, account).then(Some(words!(
+                "{node} therefore has it when it takes over at {ms} ms",
+                node,
+                ms = taken_over
+            ))),
+        })
+    }
+}

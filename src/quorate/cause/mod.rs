@@ -1,0 +1,96 @@
+//! Explains a finding by the [round](crate::rounds) that decided it.
+//!
+//! An explanation starts from the request, outage or result that a headline is about. It says what became of the missing
+//! votes, and then what the asker did, in the words of its own rule. A fault is named only if it stopped or delayed one of
+//! these messages, or stopped a node that was needed. If no round, message or lack of reach decides, there is no explanation.
+//!
+//! | what | file |
+//! |---|---|
+//! | the faults and rules of one run | `run` |
+//! | what became of each vote of a round | `votes` |
+//! | a round in words, and as a votes bar | `account`, `bar` |
+//! | an outage; a request; a lost write | `outage`; `request`; `loss` |
+//! | the round or message in which two runs part; the step | `parting`; `steps` |
+//! | the explanation of an edit; of an edit without an effect | `edit`; `harmless` |
+//! | reruns with other seeds, and without each edit | `inquiry` |
+
+crate::model::translations!(crate::cause);
+
+mod account;
+mod bar;
+mod edit;
+mod harmless;
+mod inquiry;
+mod loss;
+mod outage;
+mod parting;
+mod request;
+mod run;
+mod steps;
+mod votes;
+
+pub use bar::{DecidingRound, Share, VotesBar};
+pub(crate) use inquiry::{Edit, inquire};
+
+use crate::explain::{self, Period};
+use crate::model::{Lang, Time};
+use crate::scenario::{Scenario, Words};
+use crate::sim::{Cluster, Fault};
+use account::Account;
+use run::Run;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The explanation of a finding. Its texts have the IDs of nodes, so pass them through [`crate::model::Names::apply`].
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Cause {
+    /// Its sentences, without capitals and full stops. There are none if the cause was not found.
+    clauses: Vec<Words>,
+    /// The one of them that says why a round of an outage fails.
+    pub(crate) failure: Option<Words>,
+    /// The faults that it names as a cause, of either run.
+    pub faults: Vec<Fault>,
+    /// The round that decided the finding.
+    pub round: Option<DecidingRound>,
+}
+
+/// The causes of a run's outages that were asked for.
+#[derive(Default)]
+struct OutageCauses(RefCell<Vec<(Period, Rc<Cause>)>>);
+
+impl Cause {
+    /// The explanation in sentences.
+    #[must_use]
+    pub fn text(&self, lang: Lang) -> String {
+        let sentence = |clause: &Words| explain::sentence(clause.get(lang).to_owned(), lang);
+        self.clauses.iter().map(sentence).collect::<Vec<_>>().join(lang.marks().space)
+    }
+
+    /// The sentence about the round that keeps failing, if there is one.
+    pub(crate) fn failing_round(&self, lang: Lang) -> Option<String> {
+        Some(explain::sentence(self.failure.as_ref()?.get(lang).to_owned(), lang))
+    }
+
+    /// Why a finished run has an outage at a time; `None` if it has none. The answer is kept beside the run.
+    #[must_use]
+    pub fn of_outage(scenario: &Scenario, run: &dyn Cluster, at: Time) -> Option<Rc<Self>> {
+        let summary = crate::verdict::RunSummary::finished(run)?;
+        let outage = summary.outages.iter().find(|outage| outage.covers(at))?;
+        let last = Period::last(&summary).filter(|last| last.from <= at);
+        let period = last.or_else(|| Period::all(outage).take_while(|period| period.from <= at).last())?;
+        let known = run.memo()?.get_or(OutageCauses::default);
+        let mut known = known.0.borrow_mut();
+        if known.iter().all(|(own, _)| *own != period) {
+            let account = Run::new(scenario, run).outage(&period).unwrap_or_default();
+            known.push((period, Rc::new(Self::of(account, None))));
+        }
+        known.iter().find(|(own, _)| *own == period).map(|(_, cause)| Rc::clone(cause))
+    }
+
+    /// The explanation of an account. Its round is compared with the counterpart in the `other` run.
+    fn of(account: Account, other: Option<&Run<'_>>) -> Self {
+        let Account { clauses, failure, faults, round, .. } = account;
+        Self { clauses, failure, faults, round: round.map(|round| round.beside(other)) }
+    }
+}

@@ -1,0 +1,278 @@
+//! Explains an outage: the faults that leave no node with what it needs, the round that keeps failing, and the step that ends it.
+
+use super::account::Account;
+use super::bar::Shown;
+use super::run::{Reading, Run, as_clause, at_ms, joined, nodes};
+use crate::explain::{self, Period};
+use crate::model::rounds::Needs;
+use crate::model::{NodeSet, Notice, OutageCause, Span, Time};
+use crate::rounds::{Round, RoundResult};
+use crate::scenario::{Words, words};
+use crate::sim::{Fault, Kind, Progress};
+use crate::verdict::{Connectivity, Outage, RunSummary, Tenure};
+use std::sync::Arc;
+
+/// The most time and events for which a run is computed again to see what happens after its end.
+const CONTINUED_FOR: Span = Span::ms(60_000);
+const CONTINUED_MAX: u32 = 32_000;
+/// The most failed rounds that are examined.
+const ROUNDS_MAX: usize = 12;
+/// The most faults that are examined, and the most that are named.
+const FAULTS_MAX: (usize, usize) = (16, 3);
+
+impl<'a> Run<'a> {
+    /// Explains a period of an outage.
+    pub(super) fn outage(&self, period: &Period) -> Option<Account> {
+        if period.until == self.summary.end
+            && period.until - period.from <= Span(1)
+            && let Some(account) = self.continued()
+        {
+            return Some(account);
+        }
+        let is_own = |outage: &&Outage| outage.shard == period.shard && outage.covers(period.from);
+        let outage = self.summary.outages.iter().find(is_own)?;
+        let (origin, mut faults) = self.faults_behind(outage, period);
+        let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
+        // An election that follows another period only comes that late because of it.
+        let main = if is_leaderless && origin.cause.without_elections() != OutageCause::NoLeader {
+            &origin
+        } else {
+            period
+        };
+        // A round that is won when the period ends has been failing until then.
+        let last = if main.until < self.summary.end { Time(main.until.0 - 1) } else { main.until };
+        // Where the model of reach knows what is missing, a round that fails for another reason is beside the point.
+        let is_open_question = faults.is_empty() || main.cause.without_elections() == OutageCause::NoLeader;
+        let reading = self.read(main.from, last);
+        let refused = reading.refused_component(outage.from(), main);
+        // Dynamic voting has adapted to the faults before the outage.
+        faults.retain(|fault| refused.is_none() || fault.from >= outage.from());
+        let fits =
+            |failure: &Account| is_open_question || faults.iter().any(|fault| failure.faults.contains(fault));
+        let failure = refused.or_else(|| reading.failure_in(main, &fits));
+        let is_told = |fault: &&Fault| failure.as_ref().is_some_and(|failure| failure.faults.contains(fault));
+        // A failing election does not say what has become of the leader.
+        let is_election = |failure: &Account| {
+            is_leaderless && main == period && !failure.round.as_ref().is_some_and(Shown::is_replication)
+        };
+        let is_needed = failure.as_ref().is_none_or(is_election) || !faults.iter().all(is_told);
+        let lack = self.lack(main, &faults).filter(|_| is_needed);
+        let stays_leaderless =
+            is_leaderless && outage.end_event.is_none() && failure.is_none() && lack.is_some();
+        let ending = self
+            .ending(outage, period)
+            .or_else(|| stays_leaderless.then(|| Account::of(words!("no other node takes over"))));
+        let count = if lack.is_some() || ending.is_some() { 1 } else { 2 };
+        let reason = failure.as_ref().and_then(|failure| failure.clauses.first().cloned());
+        let account = lack
+            .unwrap_or_default()
+            .and(failure.map(|failure| failure.first(count)))
+            .then(self.doubt(period))
+            .and(ending);
+        Some(Account { failure: reason, ..account })
+            .filter(|account| !account.clauses.is_empty())
+            .or_else(|| self.missed_deadline(period))
+    }
+
+    /// Explains the outage in which the run ends if it continues without new faults.
+    fn continued(&self) -> Option<Account> {
+        let (end, mut longer) = (self.summary.end, self.scenario.clone());
+        if !self.summary.is_stuck()
+            || self.cluster.trace().events() > CONTINUED_MAX / 8
+            || longer.has_script()
+        {
+            return None;
+        }
+        longer.duration = Span(end.0 + self.cluster.patience().0.min(CONTINUED_FOR.0));
+        longer.faults.iter_mut().for_each(|planned| planned.enabled &= planned.fault.from <= end);
+        longer.interventions.retain(|act| act.at().is_none_or(|at| at <= end));
+        let mut cluster = longer.run();
+        while cluster.advance(CONTINUED_MAX / 16) == Progress::Running
+            && cluster.trace().events() < CONTINUED_MAX
+        {}
+        let run = Run::with_summary(&longer, &*cluster, Arc::new(RunSummary::observed(&*cluster)));
+        let mut account =
+            run.outage(&Period::last(&run.summary).filter(|period| period.until - period.from > Span(1))?)?;
+        let first = account.clauses.first_mut()?;
+        *first = words!("if the run continues, {clause}", clause = std::mem::take(first));
+        Some(Account { round: None, failure: None, ..account })
+    }
+
+    /// The faults behind a period of an outage, by the model of reach. If the nodes have adapted to them by then, they are
+    /// those of an earlier period, which is returned with them.
+    pub(super) fn faults_behind(&self, outage: &Outage, period: &Period) -> (Period, Vec<&'a Fault>) {
+        let earlier = Vec::from_iter(Period::all(outage).take_while(|own| own.from <= period.from));
+        let still_lasts = |fault: &&Fault| fault.until.is_none_or(|until| until >= period.from);
+        let with_faults =
+            |own: Period| (own, Vec::from_iter(self.faults_at_start(&own).into_iter().filter(still_lasts)));
+        let mut found = earlier.into_iter().rev().take(FAULTS_MAX.1).map(with_faults);
+        found.find(|(_, faults)| !faults.is_empty()).unwrap_or((*period, Vec::new()))
+    }
+
+    /// The faults without any one of which the nodes could acknowledge a write at the start of a period, or else would lack less.
+    fn faults_at_start(&self, period: &Period) -> Vec<&'a Fault> {
+        let state = Connectivity::at(self.cluster, !self.summary.leaders.is_empty(), period.from);
+        let lack = |state: &Connectivity<'_>| {
+            state
+                .outage(period.shard)
+                .or_else(|| state.hindrance(&self.summary.shards).filter(|own| own.id() == period.cause.id()))
+        };
+        let (cause, all) = (lack(&state), self.cluster.plan().faults.iter().enumerate());
+        let lasting = all
+            .filter(|(_, fault)| fault.lasts_at(period.from) && self.is_relevant(fault))
+            .take(FAULTS_MAX.0);
+        let mut effects =
+            Vec::from_iter(lasting.map(|(index, fault)| (fault, lack(&state.clone().without(index)))));
+        let has_decisive = effects.iter().any(|(_, without)| without.is_none());
+        effects.retain(|(_, without)| *without != cause && (without.is_none() || !has_decisive));
+        effects.into_iter().map(|(fault, _)| fault).take(FAULTS_MAX.1).collect()
+    }
+
+    /// Says who is in doubt until the end of a period.
+    fn doubt(&self, period: &Period) -> Option<Words> {
+        let is_blocked =
+            |own: &&Tenure| own.from.0 < period.until && own.until.is_none_or(|(at, _)| at >= period.until);
+        let blocked: NodeSet = self.summary.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect();
+        (!blocked.is_empty()).then(|| {
+            words!("{nodes} voted yes, and can neither commit nor abort alone", nodes = nodes(blocked))
+        })
+    }
+
+    /// Says what the nodes lack because of some faults, or else by which step a leader has left.
+    fn lack(&self, period: &Period, faults: &[&Fault]) -> Option<Account> {
+        let cause = Words::each(|lang| explain::cause(period.cause, lang));
+        let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
+        if faults.is_empty() {
+            let trace = self.cluster.trace();
+            let resigned = self
+                .summary
+                .leaders
+                .iter()
+                .find_map(|leader| leader.until.filter(|(at, _)| *at == period.from));
+            let step = resigned
+                .map(|(_, event)| event)
+                .or(Some(trace.events_until(period.from)))
+                .and_then(|event| self.rule_in(event));
+            return match step.filter(|step| {
+                self.time(*step) == period.from
+                    && (resigned.is_some() || self.notice(*step) == Notice::Notable)
+            }) {
+                Some(step) if is_leaderless => Some(Account::of(self.timed_step(step))),
+                _ => (!is_leaderless && period.cause != OutageCause::Other).then(|| Account::of(cause)),
+            };
+        }
+        let states = joined(&Vec::from_iter(faults.iter().map(|fault| self.state(fault))));
+        let mut leaders = self.summary.leaders.iter().filter(|leader| period.shard.contains(leader.node));
+        let leader = leaders
+            .rfind(|leader| leader.from.0 <= period.from)
+            .filter(|leader| leader.until.is_none_or(|(at, _)| at >= period.from));
+        let clause = match leader.filter(|_| is_leaderless).map(|leader| leader.node) {
+            Some(node) if faults.iter().any(|fault| self.impairment(fault).stops(node)) => {
+                words!("{states}, and {node} was the leader", states, node)
+            }
+            Some(node) => words!("{states}, so the leader, {node}, reaches no quorum", states, node),
+            None if matches!(period.cause, OutageCause::BlockedOnCoordinator(_)) => {
+                words!("{states}, and transactions wait for the coordinator", states)
+            }
+            None if matches!(period.cause, OutageCause::LossyLinks(_)) => {
+                words!("{states}, so writes keep timing out", states)
+            }
+            None => words!("{states}, so {cause}", states, cause),
+        };
+        Some(Account::of(clause).blaming(faults.iter().copied()))
+    }
+
+    /// The step of a node that ends an outage with this period. The end of a fault needs no sentence.
+    fn ending(&self, outage: &Outage, period: &Period) -> Option<Account> {
+        let event = outage.end_event.filter(|_| outage.until == period.until)?;
+        let trace = self.cluster.trace();
+        trace.event(event).first().filter(|first| first.kind != Kind::Fault)?;
+        let reading = self.read(period.from, period.until);
+        if let Some(election) = reading.ending_in(event) {
+            let (node, (from, until)) = (election.tally()?.node, reading.period(election));
+            // An election may have several rounds, and the first of them begins with a timeout.
+            let own = reading
+                .all
+                .rounds
+                .iter()
+                .filter(|round| round.askers.contains(node) && self.time(round.start) >= period.from);
+            let is_timeout = |round: &&Round| matches!(trace.event(trace.event_of(round.start))[0], first if (first.kind, first.node) == (Kind::Timer, node));
+            let timeout = own.filter(is_timeout).map(|round| self.time(round.start)).rfind(|at| *at <= from);
+            let is_elected = self.summary.leaders.iter().any(|leader| leader.from.1 == event);
+            let clause = match timeout.filter(|_| is_elected) {
+                Some(at) => words!(
+                    "{node} times out at {at} ms, and takes over at {until} ms",
+                    node,
+                    at = at_ms(at),
+                    until = at_ms(until)
+                ),
+                None => self.timed_step(self.rule_in(event)?),
+            };
+            return Some(Account { round: reading.shown(election), ..Account::of(clause) });
+        }
+        Some(Account::of(self.timed_step(self.decision_behind(event)?)))
+    }
+
+    /// The rule that decides what happens in an event: that of the node whose message begins it, if that is notable.
+    pub(super) fn decision_behind(&self, event: u32) -> Option<usize> {
+        let sender = self.trigger(event).and_then(|sent| self.rule_beside(sent));
+        let notable = |rule: &usize| self.notice(*rule) == Notice::Notable;
+        sender
+            .filter(notable)
+            .or(self.last_notable(event))
+            .or(self.rule_in(event).filter(|rule| self.notice(*rule) > Notice::Routine))
+    }
+
+    /// The reason that a liveness check gives, if the run ends with this period.
+    fn missed_deadline(&self, period: &Period) -> Option<Account> {
+        let witness = self.summary.missed_deadline.as_ref().filter(|_| period.until == self.summary.end)?;
+        Some(Account::of(as_clause(&|lang| witness.sentence(lang))))
+    }
+}
+
+impl Reading<'_> {
+    /// The round that is won in an event.
+    pub(super) fn ending_in(&self, event: u32) -> Option<&Round> {
+        let trace = self.run.cluster.trace();
+        let ends = |round: &&Round| {
+            let mut won = round.tallies.iter().filter(|tally| tally.result == RoundResult::Won);
+            won.any(|tally| tally.end.is_some_and(|end| trace.event_of(end) == event))
+        };
+        self.all.rounds.iter().find(ends)
+    }
+
+    /// Explains the last attempt to form a primary component since a time, if it has too few votes and leads to this period.
+    fn refused_component(&self, since: Time, period: &Period) -> Option<Account> {
+        let is_own = |round: &&Round| {
+            round.kind.is_some_and(|kind| kind.needs == Needs::Component)
+                && (since..=period.from).contains(&self.period(round).1)
+        };
+        let round = self
+            .all
+            .rounds
+            .iter()
+            .rfind(is_own)
+            .filter(|_| matches!(period.cause, OutageCause::NoQuorum(_)))?;
+        self.failure(round)
+    }
+
+    /// Explains the failed round of a period that comes closest to its quorum. One that has ended says more than an open one.
+    fn failure_in(&self, period: &Period, fits: &dyn Fn(&Account) -> bool) -> Option<Account> {
+        let lacks = |round: &Round| {
+            let tally = round
+                .tally()
+                .filter(|tally| tally.result != RoundResult::Won && period.shard.contains(tally.node))?;
+            let (from, until) = self.period(round);
+            // The round in which a leader crashes is a consequence, and not a cause.
+            let is_stopped = self.run.stop_of(tally.node, (from, until)).is_some();
+            (until > period.from && !is_stopped).then(|| {
+                let votes = tally.count.needed.saturating_sub(tally.count.votes);
+                u64::from(tally.end.is_none()) << 33 | u64::from(from < period.from) << 32 | u64::from(votes)
+            })
+        };
+        let mut failed =
+            Vec::from_iter(self.all.rounds.iter().filter_map(|round| Some((lacks(round)?, round))));
+        failed.sort_by_cached_key(|(lacks, _)| *lacks);
+        failed.into_iter().take(ROUNDS_MAX).find_map(|(_, round)| self.failure(round).filter(fits))
+    }
+}

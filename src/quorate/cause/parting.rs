@@ -1,0 +1,298 @@
+//! Finds the round or the message in which two runs part on their way to different results.
+
+use super::account::{Account, weighted};
+use super::run::{Reading, Run, at_ms, nodes};
+use super::votes::Gap;
+use crate::model::{NodeSet, Notice, Time};
+use crate::rounds::{Message, Part, Round, RoundResult};
+use crate::scenario::words;
+use crate::sim::Fault;
+
+/// The same part of the edited run and of its original.
+pub(super) struct Pair<'a> {
+    pub now: Reading<'a>,
+    pub before: Reading<'a>,
+    /// The time of the finding. Later rounds cannot have caused it.
+    until: Time,
+}
+
+fn is_won(round: &Round) -> bool {
+    round.tally().is_some_and(|tally| tally.result == RoundResult::Won)
+}
+
+impl<'a> Pair<'a> {
+    pub(super) fn new(edited: &'a Run<'a>, original: &'a Run<'a>, until: Time) -> Self {
+        Self { now: edited.read_around(until), before: original.read_around(until), until }
+    }
+
+    /// Also considers the rounds up to a later time, as far as they were read.
+    pub(super) const fn extend_to(&mut self, until: Time) {
+        self.until = until;
+    }
+
+    /// The rounds with a tally that both runs have.
+    fn rounds(&self) -> impl DoubleEndedIterator<Item = (&Round, &Round)> + Clone {
+        let own = self
+            .now
+            .all
+            .rounds
+            .iter()
+            .filter(|round| round.tally().is_some() && self.now.period(round).0 <= self.until);
+        own.filter_map(|round| {
+            let other =
+                self.before.find(self.now.key(round), false).filter(|other| other.tally().is_some())?;
+            self.now
+                .find(self.before.key(other), false)
+                .filter(|own| own.start == round.start)
+                .map(|_| (round, other))
+        })
+    }
+
+    /// Explains where the runs part. `deciding` is the round of the edited run that fixes the finding. If its voters answer
+    /// as before, the search goes back: to a round with another result, another leader, or a message that only one run delivers.
+    pub(super) fn parting(&self, deciding: Option<&Round>) -> Option<Account> {
+        let deciding =
+            deciding.and_then(|round| Some((round, self.before.find(self.now.key(round), false)?)));
+        let of_deciding = || {
+            deciding.and_then(|(now, before)| {
+                self.other_result(now, before).or_else(|| self.other_voters(now, before))
+            })
+        };
+        of_deciding()
+            .or_else(|| self.rounds().find_map(|(now, before)| self.other_result(now, before)))
+            .or_else(|| self.other_request())
+            .or_else(|| self.other_leader())
+            .or_else(|| self.other_message(false))
+            .or_else(|| self.rounds().rev().find_map(|(now, before)| self.other_voters(now, before)))
+            .or_else(|| self.other_message(true))
+            .or_else(|| deciding.and_then(|(now, before)| self.counted(now, before)))
+            .or_else(|| {
+                Some(Account::of(
+                    self.now.run.timed_step(self.now.run.own_rule(self.before.run, self.until)?),
+                ))
+            })
+    }
+
+    /// Explains a round that only one of the runs wins.
+    fn other_result(&self, now: &Round, before: &Round) -> Option<Account> {
+        match (is_won(now), is_won(before)) {
+            (false, true) => self.now.failure(now),
+            (true, false) => {
+                let (run, failure) = (self.now.run, self.before.failure(before)?.first(1));
+                let success =
+                    run.despite(run.moved(&failure.faults), self.now.period(now).1, self.now.success(now)?);
+                Some(success.and(Some(failure.of_original())))
+            }
+            (true, true) | (false, false) => None,
+        }
+    }
+
+    /// Explains the first request that finds its node down in only one of the runs.
+    fn other_request(&self) -> Option<Account> {
+        let (run, original) = (self.now.run, self.before.run);
+        run.summary.requests.iter().take_while(|own| own.operation.called <= self.until).find_map(|own| {
+            let old =
+                original.summary.counterpart(own).filter(|old| old.is_undelivered != own.is_undelivered)?;
+            if own.is_undelivered {
+                run.request(own)
+            } else {
+                original.request(old).map(Account::of_original)
+            }
+        })
+    }
+
+    /// Says that another node takes over than in the original run, and by which rule.
+    pub(super) fn other_leader(&self) -> Option<Account> {
+        let (run, original) = (self.now.run, self.before.run);
+        let mut leaders = run
+            .summary
+            .leaders
+            .iter()
+            .zip(&original.summary.leaders)
+            .filter(|_| run.summary.shards.len() == 1);
+        let (now, before) = leaders
+            .find(|(now, before)| now.node != before.node)
+            .filter(|(now, _)| now.from.0 <= self.until)?;
+        let clause = words!(
+            "{node} takes over at {ms} ms instead of {other}",
+            node = now.node,
+            ms = at_ms(now.from.0),
+            other = before.node
+        );
+        let is_involved =
+            |fault: &&Fault| [now.node, before.node].iter().any(|node| run.impairment(fault).stops(*node));
+        let fault = run.changed(original, &[]).filter(is_involved);
+        let account = match fault {
+            Some(fault) if fault.lasts_at(before.from.0) => {
+                Account::of(words!("{state}, so {clause}", state = run.state(fault), clause)).blaming([fault])
+            }
+            _ => run.despite(fault, now.from.0, Account::of(clause)),
+        };
+        let election = self.now.ending_in(now.from.1);
+        let account = Account { round: election.and_then(|round| self.now.shown(round)), ..account };
+        Some(account.then(run.rule_in(now.from.1).map(|rule| run.step(rule))))
+    }
+
+    /// Explains a round that counts other voters, because a fault keeps one out or because the weights differ.
+    fn other_voters(&self, now: &Round, before: &Round) -> Option<Account> {
+        let (tally, old) = (now.tally()?, before.tally()?);
+        let kept_out = |reading: &Reading<'a>, round: &Round, counted: NodeSet| {
+            let mut gaps = reading.gaps(round);
+            gaps.retain(|(node, gap)| {
+                counted.contains(*node) && (gap.fault().is_some() || matches!(gap, Gap::Dropped(_)))
+            });
+            let (obstacles, account) = reading.obstacles(round, &gaps)?;
+            let voters = nodes(gaps.iter().map(|(node, _)| *node).collect());
+            Some(account.then(Some(words!(
+                "{obstacles}, so {name} goes without {voters}",
+                obstacles,
+                name = reading.name(round),
+                voters
+            ))))
+        };
+        if tally.count.yes == old.count.yes || tally.node != old.node {
+            return None;
+        }
+        kept_out(&self.now, now, old.count.yes).or_else(|| {
+            match kept_out(&self.before, before, tally.count.yes) {
+                Some(old) => Some(self.counted(now, before).unwrap_or_default().and(Some(old.of_original()))),
+                None => self.counted(now, before).filter(|_| tally.count.weights != old.count.weights),
+            }
+        })
+    }
+
+    /// Says that a round is won with other votes than in the original run.
+    fn counted(&self, now: &Round, before: &Round) -> Option<Account> {
+        let (tally, old) = (now.tally()?, before.tally()?);
+        let clause = words!(
+            "{name} needs {needed} of {total} votes, and {node} gets them from {voters} instead of {others}",
+            name = self.now.name(now),
+            needed = tally.count.needed,
+            total = tally.count.total,
+            node = tally.node,
+            voters = weighted(&tally.count),
+            others = nodes(old.count.yes)
+        );
+        (is_won(now) && tally.count.yes != old.count.yes)
+            .then(|| Account { round: self.now.shown(now), ..Account::of(clause) })
+    }
+
+    /// Explains the first message that is stopped in only one of the runs, among those of rounds with a tally or among the others.
+    fn other_message(&self, is_tallied: bool) -> Option<Account> {
+        let first = |own: &Reading<'a>, other: &Reading<'a>| {
+            let has_tally = |message: &Message| {
+                message.round.is_some_and(|round| own.all.rounds[round].tally().is_some())
+            };
+            let mut sent = own.all.messages.iter().filter(|message| {
+                has_tally(message) == is_tallied && own.run.time(message.sent) <= self.until
+            });
+            sent.find_map(|message| {
+                let gap = own
+                    .run
+                    .loss_of(message, false)
+                    .filter(|gap| gap.fault().is_none_or(|fault| own.run.is_relevant(fault)))?;
+                let twin = other
+                    .twin(own, message)
+                    .filter(|twin| twin.end.is_some() && twin.loss(other.run.cluster.trace()).is_none())?;
+                let round = message.round.and_then(|round| own.shown(&own.all.rounds[round]));
+                Some((own.run.time(message.sent), Account { round, ..own.stopped(message, gap) }, *twin))
+            })
+        };
+        let (run, original) = (self.now.run, self.before.run);
+        match (first(&self.now, &self.before), first(&self.before, &self.now)) {
+            (Some((at, account, twin)), other) if other.as_ref().is_none_or(|(other, ..)| at <= *other) => {
+                let effect =
+                    original.rule_beside(twin.end?).filter(|rule| original.notice(*rule) > Notice::Routine);
+                Some(account.and(effect.map(|rule| Account::of(original.step(rule)).of_original())))
+            }
+            (_, other) => {
+                let (_, account, twin) = other?;
+                let arrival = run.time(twin.end?);
+                let clause = words!(
+                    "{message} arrives at {ms} ms",
+                    message = self.now.message(&twin),
+                    ms = at_ms(arrival)
+                );
+                Some(
+                    run.despite(run.moved(&account.faults), arrival, Account::of(clause))
+                        .and(Some(account.of_original())),
+                )
+            }
+        }
+    }
+
+    /// Follows the message that an event of one run sends or receives into the other run, if a stopped or slow node makes it
+    /// arrive at another time.
+    pub(super) fn other_arrival(&self, event: u32, is_of_original: bool) -> Option<Account> {
+        let (own, other) = if is_of_original { (&self.before, &self.now) } else { (&self.now, &self.before) };
+        let trace = own.run.cluster.trace();
+        let is_involved = |message: &&Message| {
+            trace.event_of(message.sent) == event || own.run.trigger(event) == Some(message.sent)
+        };
+        let message = own.all.messages.iter().rfind(is_involved)?;
+        let twin = other.twin(own, message)?;
+        let (now, before) = if is_of_original { (twin, message) } else { (message, twin) };
+        let (run, times) = (self.now.run, [self.now.run.time(now.end?), self.before.run.time(before.end?)]);
+        let period = (Time(0), times[0].max(times[1]));
+        let is_new =
+            |fault: &&_| !self.before.run.cluster.plan().faults.contains(fault) && run.is_relevant(fault);
+        let fault = [now.from, now.to].into_iter().filter_map(|node| run.stop_of(node, period)).find(is_new);
+        let fault =
+            fault.or(run.delay_of(now.from, now.to, run.time(now.sent))).filter(|_| times[0] != times[1])?;
+        let clause = words!(
+            "now {state}, so {message} arrives at {ms} ms instead of {before} ms",
+            state = run.state(fault),
+            message = self.now.message(now),
+            ms = at_ms(times[0]),
+            before = at_ms(times[1])
+        );
+        Some(Account::of(clause).blaming([fault]).then(run.rule_beside(now.end?).map(|rule| run.step(rule))))
+    }
+}
+
+impl Reading<'_> {
+    /// The message of this run that has the same sender, receiver and kind as one of another run, and the same time or number.
+    fn twin(&self, other: &Reading<'_>, message: &Message) -> Option<&Message> {
+        let name = |run: &Run<'_>, one: &Message| {
+            run.cluster.trace().message(run.record(one.sent), run.cluster.spec())
+        };
+        let (wanted, at) = (name(other.run, message)?, other.run.time(message.sent));
+        let alike =
+            self.all.messages.iter().filter(|one| {
+                (one.from, one.to, one.fact.code) == (message.from, message.to, message.fact.code)
+            });
+        alike
+            .clone()
+            .find(|one| self.run.time(one.sent) == at)
+            .or_else(|| alike.clone().find(|one| name(self.run, one) == Some(wanted)))
+    }
+
+    /// Names a message within a sentence.
+    pub(super) fn message(&self, message: &Message) -> crate::scenario::Words {
+        let (label, Message { from, to, .. }) = (self.text(&|texts| texts.label(message)), *message);
+        match message.part {
+            Part::Request => words!("the message “{label}” from {from} to {to}", label, from, to),
+            Part::Grant | Part::Refusal | Part::Copy => {
+                words!("the reply “{label}” from {from} to {to}", label, from, to)
+            }
+        }
+    }
+
+    /// Says what stops a message.
+    pub(super) fn stopped(&self, message: &Message, gap: Gap<'_>) -> Account {
+        let (what, ms) = (self.message(message), at_ms(self.run.time(message.sent)));
+        let clause = match gap.fault() {
+            Some(fault) => words!(
+                "{fault} stops {what}, which is sent at {ms} ms",
+                fault = self.run.dated(fault),
+                what,
+                ms
+            ),
+            None if matches!(gap, Gap::Dropped(_)) => {
+                words!("{what}, which is sent at {ms} ms, is dropped manually", what, ms)
+            }
+            None => words!("the network loses {what}, which is sent at {ms} ms", what, ms),
+        };
+        Account::of(clause).blaming(gap.fault())
+    }
+}

@@ -1,0 +1,216 @@
+//! Explains a request that fails or is slow, by the round that it waited for.
+
+use super::account::Account;
+use super::run::{Reading, Run, at_ms};
+use crate::explain::{self, Period, ms};
+use crate::model::{NodeId, NodeSet, Notice, Time};
+use crate::rounds::{Round, RoundResult};
+use crate::scenario::{Words, words};
+use crate::sim::{Detail, Kind, Record, Sieve};
+use crate::verdict::{Request, RequestOutcome};
+
+/// The most rounds during a request that are examined.
+const ROUNDS_MAX: usize = 12;
+
+pub(super) fn name(request: &Request) -> Words {
+    Words::each(|lang| explain::request(request, lang))
+}
+
+impl Run<'_> {
+    /// The time from the call of a request to its first timeout, or else to its end.
+    fn wait(&self, request: &Request) -> (Time, Time) {
+        let gives_up = request.timed_out.filter(|_| request.outcome != RequestOutcome::Refused);
+        (request.operation.called, gives_up.or(request.ended()).unwrap_or(self.summary.end))
+    }
+
+    /// The nodes to which a request is sent while it waits, each with the time.
+    fn attempts(&self, request: &Request) -> Vec<(NodeId, Time)> {
+        let (trace, (from, until)) = (self.cluster.trace(), self.wait(request));
+        let start = trace.records().partition_point(|record| record.at() < from);
+        let calls = trace
+            .select(start..trace.after(until), &[Kind::Call], &[])
+            .into_iter()
+            .map(|index| self.record(index));
+        let is_own = |call: &&Record| matches!(call.detail(), Detail::Call { command, .. } if command == request.operation.command);
+        calls
+            .filter(is_own)
+            .filter(|call| call.at() < until || from == until)
+            .map(|call| (call.node, call.at()))
+            .collect()
+    }
+
+    /// The nodes to which a request is sent, and the one that answers it.
+    pub(super) fn servers(&self, request: &Request) -> NodeSet {
+        let answering = request
+            .operation
+            .returned
+            .filter(|(at, ..)| *at <= self.wait(request).1)
+            .map(|(_, node, _)| node);
+        self.attempts(request).into_iter().map(|(node, _)| node).chain(answering).collect()
+    }
+
+    /// Why a request is refused, times out or takes long.
+    pub(super) fn request(&self, request: &Request) -> Option<Account> {
+        let (wait, servers) = (self.wait(request), self.servers(request));
+        let reading = self.read(wait.0, wait.1);
+        let is_own =
+            |round: &Round| !round.askers.and(servers).is_empty() && self.time(round.start) >= wait.0;
+        let is_disturbed = request.is_disturbed() || request.ended().is_none();
+        self.undelivered(request)
+            .or_else(|| reading.first_failure(wait, &is_own).filter(|_| is_disturbed))
+            .or_else(|| self.refusal(request, &reading))
+            .or_else(|| self.outage_during(request))
+            .or_else(|| self.stop_during(request))
+            .or_else(|| self.stopped_holder(request))
+            .or_else(|| reading.first_failure(wait, &|_| true))
+            .or_else(|| reading.longest(wait))
+            .or_else(|| Some(Account::of(self.timed_step(self.last_step(request)?))))
+    }
+
+    /// Says that the node which is asked cannot receive the request.
+    fn undelivered(&self, request: &Request) -> Option<Account> {
+        let (node, at) = *self.attempts(request).last().filter(|_| request.timed_out.is_some())?;
+        let client = self.cluster.plan().clients.get(usize::from(request.operation.command.request.client.0));
+        let home = client.and_then(|client| client.target.filter(|_| client.local));
+        let arrival = (at, at + self.cluster.plan().network.clients.bounds().1);
+        let fault = self.stop_of(node, arrival).or_else(|| self.cut_of(home?, node, arrival))?;
+        let is_lost =
+            request.is_undelivered || fault.until.is_none_or(|until| Some(until) > request.timed_out);
+        let clause = words!(
+            "{request} is sent to {node} at {ms} ms, but {state}",
+            request = name(request),
+            node,
+            ms = at_ms(at),
+            state = self.state(fault)
+        );
+        is_lost.then(|| Account::of(clause).blaming([fault]))
+    }
+
+    /// Says that a node which has the request stops before it replies.
+    fn stop_during(&self, request: &Request) -> Option<Account> {
+        let (node, at) = *self.attempts(request).last()?;
+        let fault = self.stop_of(node, (at, self.wait(request).1)).filter(|fault| self.is_relevant(fault))?;
+        let clause = match fault.from > at {
+            true => words!(
+                "{fault} begins before {node} has answered {request}",
+                node,
+                request = name(request),
+                fault = self.dated(fault)
+            ),
+            false => words!(
+                "{request} is sent to {node} at {ms} ms, but {state}",
+                request = name(request),
+                node,
+                ms = at_ms(at),
+                state = self.state(fault)
+            ),
+        };
+        Some(Account::of(clause).blaming([fault]))
+    }
+
+    /// Says that a request waits for a lock whose holder has stopped.
+    fn stopped_holder(&self, request: &Request) -> Option<Account> {
+        let (from, until) = self.wait(request);
+        self.summary.lock_holders.iter().filter(|holder| holder.from.0 < until).find_map(|holder| {
+            let period = (holder.from.0.max(from), holder.until.map_or(until, |(at, _)| at));
+            let fault = self
+                .stop_of(holder.node, period)
+                .filter(|fault| period.0 <= period.1 && self.is_relevant(fault))?;
+            let clause = words!(
+                "{state} while it holds the lock, so {request} has to wait for its lease to expire",
+                state = self.state(fault),
+                request = name(request)
+            );
+            Some(Account::of(clause).blaming([fault]))
+        })
+    }
+
+    /// The last rule of the node that answers a request, or else of the one that is asked last.
+    pub(super) fn last_step(&self, request: &Request) -> Option<usize> {
+        let (trace, (from, until)) = (self.cluster.trace(), self.wait(request));
+        let answering = request.operation.returned.filter(|(at, ..)| *at == until).map(|(_, node, _)| node);
+        let rules = Sieve::of(&[Kind::Because]).at(answering.or(Some(self.attempts(request).last()?.0))?);
+        let last = trace.last(trace.after(from)..trace.after(until), &rules, &mut |index, _| {
+            self.notice(index) > Notice::Routine
+        });
+        self.rule_beside(last?)
+    }
+
+    /// Says why a node refuses a request: because of a round, or else by a rule of its own and the faults that lead to it.
+    fn refusal(&self, request: &Request, reading: &Reading<'_>) -> Option<Account> {
+        (request.outcome == RequestOutcome::Refused).then_some(())?;
+        reading.first_failure(self.wait(request), &|_| true).or_else(|| {
+            let step = self.last_step(request).map(|step| self.timed_step(step));
+            let outage =
+                self.outage_during(request).filter(|outage| !outage.faults.is_empty() || step.is_none());
+            Some(outage.unwrap_or_default().first(1).then(step)).filter(|account| !account.clauses.is_empty())
+        })
+    }
+
+    /// Explains the period of an outage that takes most of a request's wait.
+    fn outage_during(&self, request: &Request) -> Option<Account> {
+        let (from, until) = self.wait(request);
+        let shared = |period: &Period| period.until.min(until).0.saturating_sub(period.from.max(from).0);
+        let period = self
+            .summary
+            .outages
+            .iter()
+            .flat_map(Period::all)
+            .filter(|period| shared(period) > 0)
+            .max_by_key(shared)?;
+        self.outage(&period)
+    }
+}
+
+impl Reading<'_> {
+    /// Explains the first failing round within a period that passes a test. Later ones only repeat it, or follow from it.
+    fn first_failure(
+        &self,
+        (from, until): (Time, Time),
+        is_wanted: &dyn Fn(&Round) -> bool,
+    ) -> Option<Account> {
+        let has_failed = |round: &&Round| {
+            let period = self.period(round);
+            round.tally().is_some_and(|tally| tally.result != RoundResult::Won)
+                && period.0 <= until
+                && from < period.1
+        };
+        let failed = self.all.rounds.iter().filter(has_failed).filter(|round| is_wanted(round));
+        failed.take(ROUNDS_MAX).find_map(|round| self.failure(round))
+    }
+
+    /// Says for whose vote the longest round within a period waits, if that round takes most of the period or a fault delays it.
+    fn longest(&self, (from, until): (Time, Time)) -> Option<Account> {
+        let within =
+            self.all.rounds.iter().filter(|round| round.tally().is_some() && self.period(round).0 >= from);
+        let round = within.max_by_key(|round| self.period(round).1 - self.period(round).0)?;
+        let (period, tally) =
+            (self.period(round), round.tally().filter(|tally| tally.result == RoundResult::Won)?);
+        let last = self
+            .messages(round)
+            .filter(|one| one.is_counted && one.to == tally.node)
+            .max_by_key(|one| one.end)?;
+        let (voter, sent) = (last.from, self.run.time(last.sent));
+        let delay =
+            self.run.delay_of(tally.node, voter, period.0).or(self.run.delay_of(voter, tally.node, sent));
+        let lost = self
+            .messages(round)
+            .filter(|one| one.to == voter || one.from == voter)
+            .find_map(|one| self.run.loss_of(one, false)?.fault());
+        let fault =
+            self.run.stop_of(voter, period).or(lost).or(delay).filter(|fault| self.run.is_relevant(fault));
+        let (name, takes) = (self.name(round), period.1 - period.0);
+        let clause = words!(
+            "{name} needs {needed} of {total} votes, so {node} waits {ms} ms for {voter}",
+            name,
+            needed = tally.count.needed,
+            total = tally.count.total,
+            node = tally.node,
+            ms = ms(takes),
+            voter
+        );
+        let account = Account { round: self.shown(round), ..Account::of(clause) };
+        (fault.is_some() || 3 * takes.0 > (until - from).0)
+            .then(|| account.blaming(fault).then(fault.map(|fault| self.run.state(fault))))
+    }
+}

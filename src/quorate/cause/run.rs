@@ -1,0 +1,251 @@
+//! A finished run, with the faults that can be blamed and the rules that can be quoted.
+
+use crate::explain::{impairment, ms};
+use crate::model::picture::Layout;
+use crate::model::{Lang, Manner, NodeId, NodeSet, Notice, Span, Time};
+use crate::rounds::Rounds;
+use crate::scenario::{Scenario, Words, words};
+use crate::sim::{Cluster, Fault, FaultKind, Kind, Record, Weather};
+use crate::verdict::{Impairment, RunSummary};
+use crate::view::{self, sequence::window};
+use std::sync::Arc;
+
+/// The pages of the trace that are read for one explanation, so that its cost does not depend on the length of the run.
+const PAGES: f64 = 3.0;
+
+pub(super) struct Run<'a> {
+    pub scenario: &'a Scenario,
+    pub cluster: &'a dyn Cluster,
+    pub summary: Arc<RunSummary>,
+    pub layout: Layout,
+    /// Whether it is the original of an edited run.
+    pub is_original: bool,
+    /// The faults without which the finding is the same. They are never named.
+    pub irrelevant: Vec<Fault>,
+}
+
+/// The rounds of a part of a run.
+pub(super) struct Reading<'a> {
+    pub run: &'a Run<'a>,
+    pub all: Rounds,
+}
+
+/// A time in whole ms.
+pub(super) fn at_ms(at: Time) -> u64 {
+    ms(Span(at.0))
+}
+
+fn overlaps(fault: &Fault, from: Time, until: Time) -> bool {
+    fault.from <= until && fault.until.is_none_or(|end| from < end)
+}
+
+/// A sentence as a clause. The ID of a node keeps its capital.
+pub(super) fn as_clause(sentence: &dyn Fn(Lang) -> String) -> Words {
+    Words::each(|lang| {
+        let mut clause = sentence(lang).trim_end_matches(['.', '。']).to_owned();
+        if clause.chars().nth(1).is_some_and(|second| second.is_ascii_lowercase() || second == ' ') {
+            clause.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+        }
+        clause
+    })
+}
+
+/// Lists nodes within a sentence.
+pub(super) fn nodes(nodes: NodeSet) -> Words {
+    Words::each(|lang| crate::explain::listed_with_and(nodes, lang))
+}
+
+/// Joins clauses with “and”.
+pub(super) fn joined(clauses: &[Words]) -> Words {
+    let Some((last, others @ [_, ..])) = clauses.split_last() else {
+        return clauses.first().cloned().unwrap_or_default();
+    };
+    let others =
+        Words::each(|lang| Vec::from_iter(others.iter().map(|one| one.get(lang))).join(lang.marks().comma));
+    words!("{others}, and {last}", others, last = last.clone())
+}
+
+/// Adds the times of a fault to some words about it.
+pub(super) fn during(what: Words, fault: &Fault) -> Words {
+    match fault.until {
+        Some(until) => {
+            words!("{what} ({from}–{until} ms)", what, from = at_ms(fault.from), until = at_ms(until))
+        }
+        None => words!("{what} (from {from} ms on)", what, from = at_ms(fault.from)),
+    }
+}
+
+impl<'a> Run<'a> {
+    pub(super) fn new(scenario: &'a Scenario, cluster: &'a dyn Cluster) -> Self {
+        Self::with_summary(scenario, cluster, RunSummary::of(cluster))
+    }
+
+    pub(super) fn with_summary(
+        scenario: &'a Scenario,
+        cluster: &'a dyn Cluster,
+        summary: Arc<RunSummary>,
+    ) -> Self {
+        Self {
+            scenario,
+            cluster,
+            summary,
+            layout: scenario.layout(),
+            is_original: false,
+            irrelevant: Vec::new(),
+        }
+    }
+
+    pub(super) fn record(&self, index: usize) -> &'a Record {
+        &self.cluster.trace().records()[index]
+    }
+
+    pub(super) fn time(&self, record: usize) -> Time {
+        self.record(record).at()
+    }
+
+    /// The rounds from shortly before a time on. Those that have not ended by `until` are open.
+    pub(super) fn read(&self, from: Time, until: Time) -> Reading<'_> {
+        let (from, until) = (self.cluster.trace().after(from), self.cluster.trace().after(until));
+        let until = window::forward(self.cluster, from, PAGES, until).unwrap_or(until);
+        Reading {
+            run: self,
+            all: Rounds::of(self.cluster, window::back(self.cluster, from, 1.0).min(until)..until),
+        }
+    }
+
+    /// The rounds that lead up to a time, and some later ones.
+    pub(super) fn read_around(&self, at: Time) -> Reading<'_> {
+        let (middle, end) = (self.cluster.trace().after(at), self.cluster.trace().records().len());
+        let until = window::forward(self.cluster, middle, 1.0, end).unwrap_or(end);
+        Reading { run: self, all: Rounds::of(self.cluster, window::back(self.cluster, middle, PAGES)..until) }
+    }
+
+    pub(super) fn is_relevant(&self, fault: &Fault) -> bool {
+        !self.irrelevant.contains(fault)
+    }
+
+    /// A fault that passes a test at some time within a period, preferably a relevant one that is there from its start.
+    fn fault(&self, (from, until): (Time, Time), is_it: &dyn Fn(&Fault) -> bool) -> Option<&'a Fault> {
+        let all =
+            self.cluster.plan().faults.iter().filter(|fault| overlaps(fault, from, until) && is_it(fault));
+        all.min_by_key(|fault| (!self.is_relevant(fault), !fault.lasts_at(from)))
+    }
+
+    /// The crash or pause that stops a node within a period.
+    pub(super) fn stop_of(&self, node: NodeId, period: (Time, Time)) -> Option<&'a Fault> {
+        self.fault(period, &|fault| self.impairment(fault).stops(node))
+    }
+
+    /// The partition or cut that blocks a link within a period.
+    pub(super) fn cut_of(&self, from: NodeId, to: NodeId, period: (Time, Time)) -> Option<&'a Fault> {
+        self.fault(period, &|fault| {
+            let mut alone = Weather::new(self.cluster.rule().nodes());
+            alone.turn(std::slice::from_ref(fault), 0, true);
+            alone.cuts(from, to)
+        })
+    }
+
+    /// The fault that delays a message which is sent at a time. On links that behave like TCP, a loss does that too.
+    pub(super) fn delay_of(&self, sender: NodeId, receiver: NodeId, at: Time) -> Option<&'a Fault> {
+        let is_slow = |fault: &Fault| matches!(fault.kind, FaultKind::Slow { from, to, .. } if from.contains(sender) && to.contains(receiver));
+        let resent = || self.loss_at(at).filter(|_| self.cluster.plan().network.fifo);
+        self.fault((at, at), &is_slow).or_else(resent).filter(|_| sender != receiver)
+    }
+
+    /// The fault that drops messages at random at a time.
+    pub(super) fn loss_at(&self, at: Time) -> Option<&'a Fault> {
+        self.fault((at, at), &|fault| matches!(fault.kind, FaultKind::Loss { .. }))
+    }
+
+    /// The fault of this run that is one of the `others` at another time.
+    pub(super) fn moved(&self, others: &[Fault]) -> Option<&'a Fault> {
+        let faults = &self.cluster.plan().faults;
+        others
+            .iter()
+            .filter(|old| !faults.contains(old))
+            .find_map(|old| faults.iter().find(|own| own.kind == old.kind))
+    }
+
+    /// The same, or else any relevant fault that the `original` run does not have.
+    pub(super) fn changed(&self, original: &Run<'_>, others: &[Fault]) -> Option<&'a Fault> {
+        let is_new =
+            |fault: &&Fault| self.is_relevant(fault) && !original.cluster.plan().faults.contains(fault);
+        self.moved(others).or_else(|| self.cluster.plan().faults.iter().find(is_new))
+    }
+
+    /// The first of the `others` that this run has too.
+    pub(super) fn kept(&self, others: &[Fault]) -> Option<&'a Fault> {
+        self.cluster.plan().faults.iter().find(|own| others.contains(own))
+    }
+
+    pub(super) fn impairment(&self, fault: &Fault) -> Impairment {
+        Impairment::of(fault, self.cluster.plan().manner(fault), self.cluster.rule().nodes())
+    }
+
+    /// What a fault does and when, as a clause: `S1 is down (330–700 ms)`.
+    pub(super) fn state(&self, fault: &Fault) -> Words {
+        during(Words::each(|lang| impairment(self.impairment(fault).kind, lang)), fault)
+    }
+
+    /// A fault as a noun: `the crash of S1`.
+    pub(super) fn noun(&self, fault: &Fault) -> Words {
+        match fault.kind {
+            FaultKind::Crash { node, .. } if self.cluster.plan().manner(fault) == Manner::PowerCut => {
+                words!("the power failure of {node}", node)
+            }
+            FaultKind::Crash { node, .. } => words!("the crash of {node}", node),
+            FaultKind::Pause { node } => words!("the pause of {node}", node),
+            FaultKind::Partition { .. } => words!("the partition"),
+            FaultKind::Cut { .. } => words!("the link failure"),
+            FaultKind::Slow { .. } => words!("the added delay"),
+            FaultKind::Loss { .. } => words!("the packet loss"),
+            FaultKind::Jump { .. } => words!("the clock jump"),
+        }
+    }
+
+    /// The same with its times.
+    pub(super) fn dated(&self, fault: &Fault) -> Words {
+        during(self.noun(fault), fault)
+    }
+
+    pub(super) fn notice(&self, record: usize) -> Notice {
+        self.cluster.trace().notice(self.record(record), self.cluster.spec())
+    }
+
+    /// The record of the most notable rule of an event; of equal ones, the first.
+    pub(super) fn rule_in(&self, event: u32) -> Option<usize> {
+        let trace = self.cluster.trace();
+        let records = trace.records_until(event.checked_sub(1)?)..trace.records_until(event);
+        let rules = records.filter(|index| self.record(*index).kind == Kind::Because);
+        rules.rev().max_by_key(|index| self.notice(*index))
+    }
+
+    /// The record of the last notable rule of an event, which is what its other rules lead to.
+    pub(super) fn last_notable(&self, event: u32) -> Option<usize> {
+        let trace = self.cluster.trace();
+        let mut records = trace.records_until(event.checked_sub(1)?)..trace.records_until(event);
+        records.rfind(|index| {
+            self.record(*index).kind == Kind::Because && self.notice(*index) == Notice::Notable
+        })
+    }
+
+    /// The most notable rule in the event of a record.
+    pub(super) fn rule_beside(&self, record: usize) -> Option<usize> {
+        self.rule_in(self.cluster.trace().event_of(record))
+    }
+
+    /// The record of the sending of the message with which an event begins.
+    pub(super) fn trigger(&self, event: u32) -> Option<usize> {
+        self.cluster.trace().event(event).first().filter(|first| first.kind == Kind::Arrive)?.sent()
+    }
+
+    /// The sentence of the rule in a record, as a clause.
+    pub(super) fn step(&self, record: usize) -> Words {
+        as_clause(&|lang| view::of_record(self.record(record), self.cluster, lang).text)
+    }
+
+    /// The same with its time.
+    pub(super) fn timed_step(&self, record: usize) -> Words {
+        words!("at {ms} ms, {step}", ms = at_ms(self.time(record)), step = self.step(record))
+    }
+}

@@ -1,0 +1,170 @@
+//! Compares the steps that the nodes of two runs take, for differences that no vote shows: a setting that changes a timeout or a
+//! decision, and a step that a stopped node misses.
+
+use super::account::Account;
+use super::run::{Run, at_ms};
+use crate::model::{ArgKind, Notice, Time};
+use crate::scenario::words;
+use crate::sim::{Kind, Record, Sieve};
+
+/// The most steps of each run that are compared.
+const STEPS_MAX: usize = 200;
+
+/// The first step in which an edited run and its original differ. All places are records.
+#[derive(Clone, Copy)]
+pub(super) enum OtherStep {
+    /// The edited run takes a step of the original at another time.
+    Moved(usize, Time),
+    /// It takes a step of the original with other values.
+    Changed(usize, usize),
+    /// It takes a step that the original does not.
+    New(usize),
+    /// It does not take this step of the original.
+    Missing(usize),
+}
+
+impl Run<'_> {
+    /// The first notable rule up to a time that never fires in the `other` run.
+    pub(super) fn own_rule(&self, other: &Run<'_>, until: Time) -> Option<usize> {
+        let (trace, mut known) = (self.cluster.trace(), [false; 256]);
+        let is_own = &mut |_, record: &Record| {
+            let Some(rule) =
+                record.rule().filter(|rule| !std::mem::replace(&mut known[usize::from(rule.code)], true))
+            else {
+                return false;
+            };
+            other
+                .cluster
+                .trace()
+                .first(0..usize::MAX, &Sieve::of(&[]).and(Kind::Because, rule.code), &mut |_, _| true)
+                .is_none()
+        };
+        trace.first(
+            0..trace.after(until),
+            &Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable),
+            is_own,
+        )
+    }
+
+    /// The first steps from a time on that are notable, or that a timer causes.
+    fn steps(&self, since: Time) -> Vec<usize> {
+        let (trace, mut steps) = (self.cluster.trace(), Vec::new());
+        let start = trace.records().partition_point(|record| record.at() < since);
+        trace.first(
+            start..usize::MAX,
+            &Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step),
+            &mut |index, _| {
+                let is_timed = trace.event(trace.event_of(index))[0].kind == Kind::Timer;
+                steps.extend(Some(index).filter(|_| is_timed || self.notice(index) == Notice::Notable));
+                steps.len() >= STEPS_MAX
+            },
+        );
+        steps
+    }
+
+    /// The node that takes a step, and those that its rule is about.
+    fn nodes_in(&self, step: &Record) -> Vec<u32> {
+        let facts = step
+            .rule()
+            .into_iter()
+            .flat_map(|rule| self.cluster.spec().rules[usize::from(rule.code)].args.iter().zip(rule.args));
+        facts
+            .filter(|((_, kind), _)| *kind == ArgKind::Node)
+            .map(|(_, node)| node)
+            .chain([step.node.0.into()])
+            .collect()
+    }
+
+    /// The first step from a time on in which this run differs from its original.
+    pub(super) fn other_step(&self, original: &Run<'_>, since: Time) -> Option<OtherStep> {
+        let [now, before] = [self, original]
+            .map(|run| Vec::from_iter(run.steps(since).into_iter().map(|index| (index, run.record(index)))));
+        let is_alike = |one: &Record, other: &Record| {
+            one.sort() == other.sort() && self.nodes_in(one) == self.nodes_in(other)
+        };
+        let is_same = |one: &Record, other: &Record| {
+            is_alike(one, other) && one.at() == other.at() && one.says_the_same(other)
+        };
+        let only_in = |own: &[(usize, &Record)], other: &[(usize, &Record)]| {
+            own.iter()
+                .position(|(_, one)| other.iter().all(|(_, other)| !is_same(one, other)))
+                .unwrap_or(own.len())
+        };
+        let (now, before) = (&now[only_in(&now, &before)..], &before[only_in(&before, &now)..]);
+        let later = |all: &[(usize, &Record)], step: &Record| {
+            all.iter()
+                .find(|(_, own)| is_alike(own, step))
+                .filter(|(_, own)| own.at() > step.at())
+                .map(|(index, own)| (*index, own.at()))
+        };
+        Some(match (now.first(), before.first()) {
+            (Some((index, step)), Some((old, other))) if is_alike(step, other) && step.at() == other.at() => {
+                OtherStep::Changed(*index, *old)
+            }
+            (Some((index, step)), old) if old.is_none_or(|(_, old)| step.at() <= old.at()) => {
+                later(before, step).map_or(OtherStep::New(*index), |(_, at)| OtherStep::Moved(*index, at))
+            }
+            (_, old) => {
+                let (index, step) = old?;
+                later(now, step)
+                    .map_or(OtherStep::Missing(*index), |(own, _)| OtherStep::Moved(own, step.at()))
+            }
+        })
+    }
+
+    /// Adds to the account of a finding the step at which a setting takes effect, once the faults have begun.
+    pub(super) fn with_setting(&self, account: Account, original: &Run<'_>) -> Account {
+        let common =
+            original.cluster.plan().faults.iter().filter(|fault| self.cluster.plan().faults.contains(fault));
+        let since =
+            account.faults.iter().map(|fault| fault.from).min().or(common.map(|fault| fault.from).min());
+        let step = self
+            .other_step(original, since.unwrap_or_default())
+            .or_else(|| self.other_step(original, Time(0)));
+        let is_told = |record: usize| {
+            account.clauses.iter().any(|clause| {
+                clause.en.contains(&format!(" {} ms", at_ms(self.time(record))))
+                    || clause.en.contains(&self.step(record).en)
+            })
+        };
+        // An account of several sentences has the mechanism already, except for the timeout that leads to it.
+        let is_brief = account.clauses.len() < 2;
+        match step {
+            Some(OtherStep::Moved(record, _) | OtherStep::Changed(record, _) | OtherStep::New(record))
+                if is_told(record) =>
+            {
+                account
+            }
+            Some(step @ OtherStep::Missing(_)) if is_brief => {
+                account.and(Some(self.account_of(step, original)))
+            }
+            Some(step) if is_brief || matches!(step, OtherStep::Moved(..)) => {
+                self.account_of(step, original).and(Some(account.first(2)))
+            }
+            Some(_) | None => account,
+        }
+    }
+
+    /// Puts such a step into words.
+    pub(super) fn account_of(&self, step: OtherStep, original: &Run<'_>) -> Account {
+        match step {
+            OtherStep::Moved(step, before) => Account::of(words!(
+                "at {ms} ms instead of {before} ms, {step}",
+                ms = at_ms(self.time(step)),
+                before = at_ms(before),
+                step = self.step(step)
+            )),
+            OtherStep::Changed(step, old) => {
+                Account::of(self.timed_step(step)).and(Some(Account::of(original.step(old)).of_original()))
+            }
+            OtherStep::New(step) => Account::of(self.timed_step(step)),
+            OtherStep::Missing(step) => {
+                let clause = words!(
+                    "this step of the original run no longer happens: {step}",
+                    step = original.timed_step(step)
+                );
+                Account { original_from: Some(0), ..Account::of(clause) }
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! What became of the votes that a round did not count, and which fault is to blame.
+
+use super::run::{Reading, Run};
+use crate::model::{NodeId, NodeSet, Span, Time};
+use crate::rounds::{Answer, Message, Part, Round, RoundResult};
+use crate::sim::{Detail, Fault, Kind, Loss, Sieve};
+
+/// Why a vote is missing.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Gap<'a> {
+    /// The voter is down or paused.
+    Stopped(&'a Fault),
+    /// A fault stops the request, or the reply if the flag is set.
+    Blocked(&'a Fault, bool),
+    /// A fault stops the requests to some voters, and the replies from others.
+    Severed(&'a Fault),
+    /// The request or the reply is dropped manually.
+    Dropped(bool),
+    /// The network loses the request or the reply without a fault.
+    Lost(bool),
+    /// The voter refuses, by the rule in this record.
+    Refused(Option<usize>),
+    /// The reply, or the request if the flag is not set, arrives this long after the round began, when it has ended.
+    Late(Span, bool, Option<&'a Fault>),
+    /// The voter sends nothing.
+    Silent,
+    /// Nothing is wrong with the voter or its links.
+    Pending,
+}
+
+impl<'a> Gap<'a> {
+    pub(super) const fn fault(self) -> Option<&'a Fault> {
+        match self {
+            Self::Stopped(fault) | Self::Blocked(fault, _) | Self::Severed(fault) => Some(fault),
+            Self::Late(.., fault) => fault,
+            Self::Dropped(_) | Self::Lost(_) | Self::Refused(_) | Self::Silent | Self::Pending => None,
+        }
+    }
+
+    /// Whether the vote would not have come, however long the asker had waited.
+    pub(super) const fn is_final(self) -> bool {
+        !matches!(self, Self::Late(..) | Self::Silent | Self::Pending)
+    }
+}
+
+impl<'a> Run<'a> {
+    /// Why a message did not arrive; `None` if it did, or is in flight.
+    pub(super) fn loss_of(&self, message: &Message, is_reply: bool) -> Option<Gap<'a>> {
+        let (period, Message { from, to, .. }) =
+            ((self.time(message.sent), self.time(message.end?)), *message);
+        let blocked = |fault| Gap::Blocked(fault, is_reply);
+        let cut = || self.cut_of(from, to, period).map(blocked);
+        // A reply that finds its asker down says nothing about the voter.
+        let stop = |node, is_voter: bool| {
+            self.stop_of(node, period)
+                .map(|fault| if is_voter { Gap::Stopped(fault) } else { blocked(fault) })
+        };
+        let found = match message.loss(self.cluster.trace())? {
+            Loss::Hand => Some(Gap::Dropped(is_reply)),
+            Loss::Cut => cut(),
+            Loss::Down => stop(to, !is_reply),
+            Loss::Chance => self.loss_at(period.0).map(blocked),
+            Loss::Broken => stop(to, !is_reply).or_else(|| stop(from, is_reply)).or_else(cut),
+        };
+        Some(found.unwrap_or(Gap::Lost(is_reply)))
+    }
+
+    /// The time at which a message arrives, even if that is after the end of the run.
+    fn arrival(&self, message: &Message) -> Time {
+        let sent = self.record(message.sent);
+        let due = if let Detail::Send { takes, .. } = sent.detail() { sent.at() + takes } else { sent.at() };
+        message.end.map_or(due, |end| self.time(end))
+    }
+
+    /// The rule by which a node has decided to send a message. A reply that waited for the disk has it in an earlier event.
+    fn reason_for(&self, message: &Message) -> Option<usize> {
+        let earlier = Sieve::of(&[Kind::Because]).at(message.from);
+        self.rule_beside(message.sent)
+            .or_else(|| self.cluster.trace().last(0..message.sent, &earlier, &mut |_, _| true))
+    }
+}
+
+impl<'a> Reading<'a> {
+    /// The node that counts the votes of a round, or else its asker.
+    pub(super) fn counter(&self, round: &Round) -> Option<NodeId> {
+        round.tally().map(|tally| tally.node).or(round.asker())
+    }
+
+    /// The start and the end of a round.
+    pub(super) fn period(&self, round: &Round) -> (Time, Time) {
+        (self.run.time(round.start), self.run.time(self.all.last_record(round)))
+    }
+
+    pub(super) fn messages<'b>(
+        &'b self,
+        round: &'b Round,
+    ) -> impl DoubleEndedIterator<Item = &'b Message> + Clone {
+        round.messages.iter().map(|message| &self.all.messages[*message])
+    }
+
+    /// The voters that a round has not counted, each with the reason.
+    pub(super) fn gaps(&self, round: &Round) -> Vec<(NodeId, Gap<'a>)> {
+        let voters = round.tally().map(|tally| tally.count.voters).filter(|voters| !voters.is_empty());
+        let answers = self.all.answers(round, self.run.cluster).into_iter();
+        let missing = answers.filter(|(node, answer, _)| {
+            *answer != Answer::Yes && voters.is_none_or(|all| all.contains(*node))
+        });
+        missing.map(|(node, answer, _)| (node, self.gap(round, node, answer))).collect()
+    }
+
+    /// The voters whose votes could not have come, with their weight.
+    pub(super) fn ruled_out(round: &Round, gaps: &[(NodeId, Gap<'_>)]) -> (NodeSet, u32) {
+        let nodes: NodeSet = gaps.iter().filter(|(_, gap)| gap.is_final()).map(|(node, _)| *node).collect();
+        (nodes, round.tally().map_or(0, |tally| nodes.iter().map(|node| tally.count.weight_of(node)).sum()))
+    }
+
+    fn gap(&self, round: &Round, voter: NodeId, answer: Answer) -> Gap<'a> {
+        let (run, counter, period) = (self.run, self.counter(round).unwrap_or(voter), self.period(round));
+        let is_reply = |message: &Message| round.has_broadcast_votes() || message.part != Part::Request;
+        let own = self.messages(round).filter(|message| match is_reply(message) {
+            true => (message.from, message.to) == (voter, counter) && message.part != Part::Copy,
+            false => message.to == voter,
+        });
+        let lost = own.clone().rev().find_map(|message| run.loss_of(message, is_reply(message)));
+        let reply = own
+            .clone()
+            .filter(|message| is_reply(message) && message.loss(run.cluster.trace()).is_none())
+            .next_back();
+        let stop = run.stop_of(voter, period).map(Gap::Stopped);
+        let late = |message: &Message| {
+            let delay = own.clone().find_map(|one| run.delay_of(one.from, one.to, run.time(one.sent)));
+            let arrival = run.arrival(message);
+            (arrival >= period.1).then(|| Gap::Late(arrival - period.0, is_reply(message), delay))
+        };
+        let is_given_up =
+            round.tally().is_some_and(|tally| tally.result != RoundResult::Refused && tally.end.is_some());
+        let found = match answer {
+            Answer::Yes => None,
+            Answer::Down | Answer::Cut | Answer::Lost => lost.or(stop),
+            // A refusal that comes after the asker has moved on is only one more late reply.
+            Answer::No => {
+                let too_late =
+                    reply.filter(|reply| is_given_up && run.arrival(reply) > period.1).and_then(late);
+                too_late.or_else(|| {
+                    let first = own.clone().find(|message| is_reply(message));
+                    Some(Gap::Refused(first.and_then(|first| run.reason_for(first))))
+                })
+            }
+            Answer::Late | Answer::Waiting => {
+                let is_sent = reply.is_some_and(|reply| run.time(reply.sent) <= period.1);
+                let silent = reply.is_none().then(|| self.silence(voter, counter, period));
+                let lost = lost.filter(|gap| gap.fault().is_some() && !is_sent);
+                stop.filter(|_| !is_sent)
+                    .or(lost)
+                    .or_else(|| reply.or(own.clone().next()).and_then(late))
+                    .or(silent)
+            }
+        };
+        found.unwrap_or(Gap::Pending)
+    }
+
+    /// Why a voter sends nothing. An asker may not even ask it while a fault blocks their other messages.
+    fn silence(&self, voter: NodeId, counter: NodeId, period: (Time, Time)) -> Gap<'a> {
+        let (run, trace) = (self.run, self.run.cluster.trace());
+        let cut = Sieve::of(&[]).and(Kind::Vanish, Loss::Cut as u8).at(voter);
+        let lost = trace.first(trace.after(period.0)..trace.after(period.1), &cut, &mut |_, record| {
+            record.peer == counter
+        });
+        lost.and_then(|_| run.cut_of(counter, voter, period))
+            .map_or(Gap::Silent, |fault| Gap::Blocked(fault, false))
+    }
+}

@@ -1,0 +1,111 @@
+//! Narrates manual actions: what is done to a message or a timer, and the requests that are sent manually.
+
+use super::{Said, Stop};
+use crate::model::{Lang, Span, Time, said};
+use crate::scenario::TOLD_MAX;
+use crate::sim::{Cluster, Detail, Intervention, Kind, Loss, MessageName, Record, Sieve, Which};
+use crate::view::names;
+
+/// The most manual actions that are told.
+const ACTS_MAX: usize = 100;
+
+/// The stops for those of some manual actions that take effect in a run.
+pub(super) fn stops<'a>(acts: impl Iterator<Item = &'a Intervention>, run: &dyn Cluster) -> Vec<Stop> {
+    let trace = run.trace();
+    let mut records: Vec<usize> = Vec::new();
+    for record in acts.take(ACTS_MAX).filter_map(|act| record_of(act, run)) {
+        records.extend(Some(record).filter(|record| !records.contains(record)));
+    }
+    let stop = |index: usize| Stop {
+        at: trace.records()[index].at(),
+        event: trace.event_of(index),
+        said: Said::Plain(index),
+    };
+    records.into_iter().map(stop).collect()
+}
+
+fn message_of(act: &Intervention, run: &dyn Cluster) -> Option<MessageName> {
+    match act.message()? {
+        Which::Named(name) => Some(name),
+        Which::Numbered(number) => run.trace().numbered(number, run.spec()),
+    }
+}
+
+/// The record at which an action is told: the loss of a dropped message, the sending of any other, the timer or the request.
+fn record_of(act: &Intervention, run: &dyn Cluster) -> Option<usize> {
+    let (trace, name) = (run.trace(), message_of(act, run));
+    let from = |at: Time| trace.records().partition_point(|record| record.at() < at);
+    let (sieve, from) = match *act {
+        Intervention::Drop { .. } => (Sieve::of(&[]).and(Kind::Vanish, Loss::Hand as u8).at(name?.to), 0),
+        Intervention::Deliver { .. }
+        | Intervention::Hold { .. }
+        | Intervention::Delay { .. }
+        | Intervention::Duplicate { .. } => (Sieve::of(&[Kind::Send]).at(name?.from), 0),
+        Intervention::Timeout { node, at, .. } | Intervention::PutOff { node, at, .. } => {
+            (Sieve::of(&[Kind::Hand]).at(node), from(at))
+        }
+        Intervention::Propose { node, at, .. } => (Sieve::of(&[Kind::Call]).at(node), from(at)),
+    };
+    let is_it = &mut |_, record: &Record| match (*act, record.detail()) {
+        (Intervention::Propose { op, .. }, Detail::Call { command, .. }) => command.op == op,
+        _ => trace.message(record, run.spec()) == name,
+    };
+    trace.first(from..if name.is_some() { usize::MAX } else { from + TOLD_MAX }, &sieve, is_it)
+}
+
+/// The sentence for a record that shows a manual action on a message or a timer.
+pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    let (trace, spec, me) = (run.trace(), run.spec(), record.node);
+    let ms = |span: Span| span.as_ms();
+    if let Detail::Hand { timer, put_off, in_vain } = record.detail() {
+        let timer = spec.timers.get(usize::from(timer))?.label;
+        return Some(match in_vain {
+            Some(_) => said!(
+                lang,
+                "A manual action on {me}’s timer “{timer}” has no effect, because the timer is not running.",
+                me,
+                timer
+            ),
+            None if put_off == Span(0) => said!(lang, "{me}’s timer “{timer}” is fired manually.", me, timer),
+            None => {
+                said!(lang, "{me}’s timer “{timer}” is postponed by {ms} ms.", me, timer, ms = ms(put_off))
+            }
+        });
+    }
+    let name = trace.message(record, spec)?;
+    let kind = names::message_word(spec, &trace.sending(record).unwrap_or(record).sends()?);
+    let message = said!(lang, "The {kind} message from {from} to {to}", kind, from = name.from, to = name.to);
+    if matches!(record.detail(), Detail::Vanish { why: Loss::Hand, .. }) {
+        return Some(said!(lang, "{message} is dropped.", message));
+    }
+    let acts = run
+        .plan()
+        .interventions
+        .iter()
+        .filter(|act| record.kind == Kind::Send && message_of(act, run) == Some(name));
+    let sentences = acts.filter_map(|act| {
+        let message = &*message;
+        Some(match *act {
+            Intervention::Deliver { at, .. } => {
+                said!(lang, "{message} is delivered manually at {ms} ms.", message, ms = at.as_ms())
+            }
+            Intervention::Hold { until: Some(until), .. } => {
+                said!(lang, "{message} is held back until {ms} ms.", message, ms = until.as_ms())
+            }
+            Intervention::Hold { until: None, .. } => {
+                said!(lang, "{message} is held back, and never arrives.", message)
+            }
+            Intervention::Delay { by, .. } => {
+                said!(lang, "{message} is delayed by {ms} ms.", message, ms = ms(by))
+            }
+            Intervention::Duplicate { by, .. } => {
+                said!(lang, "{message} arrives twice, {ms} ms apart.", message, ms = ms(by))
+            }
+            Intervention::Drop { .. }
+            | Intervention::Timeout { .. }
+            | Intervention::PutOff { .. }
+            | Intervention::Propose { .. } => return None,
+        })
+    });
+    sentences.reduce(|one, other| one + lang.marks().space + &other)
+}

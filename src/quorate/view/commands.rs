@@ -1,0 +1,54 @@
+//! The sentence of a rule, with the command that a slot holds.
+//!
+//! A rule about a slot only records the value of a write. For any other command, the rules that proposed it lead to the request.
+
+use crate::model::{ClientId, Fact, Lang, Op, RequestId, RuleWord};
+use crate::sim::{Cluster, Kind, Record, Sieve};
+
+/// The most ballots through which a command is followed back.
+const BALLOTS_MAX: usize = 64;
+
+fn get(word: &RuleWord, rule: Fact, name: &str) -> Option<u32> {
+    word.args.iter().zip(rule.args).find(|((own, _), _)| *own == name).map(|(_, value)| value)
+}
+
+/// The sentence of the rule in a record.
+pub(crate) fn rule_sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    let rule = record.rule()?;
+    let word = run.spec().rules.get(usize::from(rule.code))?;
+    let slot = get(word, rule, "slot").filter(|_| get(word, rule, "value") == Some(u32::MAX));
+    let command = slot.and_then(|slot| match get(word, rule, "ballot") {
+        Some(ballot) => proposed(run, slot, ballot),
+        None => decided(run, slot),
+    });
+    Some(word.sentence_about(record.node, &rule, command, lang))
+}
+
+fn decided(run: &dyn Cluster, slot: u32) -> Option<Op> {
+    let mut decisions = run.trace().of_kind(Kind::Decide).filter_map(|(_, record)| record.decides());
+    decisions.find(|(index, _)| index.0 == slot).map(|(_, command)| command.op)
+}
+
+/// The command that is proposed for a slot in a ballot. The first rule with both is the proposal: of a client's request, of
+/// what an earlier ballot has proposed, or else of a no-op.
+fn proposed(run: &dyn Cluster, slot: u32, mut ballot: u32) -> Option<Op> {
+    let (trace, rules) = (run.trace(), run.spec().rules);
+    let fact =
+        |record: &Record, name: &str| get(rules.get(usize::from(record.rule()?.code))?, record.rule()?, name);
+    for _ in 0..BALLOTS_MAX {
+        let is_about = &mut |_, record: &Record| {
+            (fact(record, "slot"), fact(record, "ballot")) == (Some(slot), Some(ballot))
+        };
+        let first = &trace.records()[trace.first(0..usize::MAX, &Sieve::of(&[Kind::Because]), is_about)?];
+        if let Some((client, seq)) = fact(first, "client").zip(fact(first, "seq")) {
+            let place =
+                run.history().place(RequestId { client: ClientId(client.checked_sub(1)? as u16), seq })?;
+            return Some(run.history().operations().get(place as usize)?.command.op);
+        }
+        let Some(earlier) = fact(first, "earlier") else {
+            return fact(first, "value").is_none().then_some(Op::Noop);
+        };
+        ballot = earlier;
+    }
+    None
+}

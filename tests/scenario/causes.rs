@@ -1,0 +1,423 @@
+//! A finding is explained by the round that decided it, and a fault is named only if it acts on that round.
+
+use super::answers::{more, story};
+use super::parameters::{S1, headline, set, told};
+use crate::support::fuzz::{Random, fuzz};
+use crate::support::runs::{any_run, fault};
+use quorate::cause::{Cause, VotesBar};
+use quorate::explain::{Effect, Fact, facts};
+use quorate::model::{Lang, NodeId, OutageCause, Time};
+use quorate::rounds::Answer;
+use quorate::scenario::{Parameter, Scenario, find, from_json};
+use quorate::session::{Action, Edit, Session};
+use quorate::sim::{Cluster, Detail, Fault, FaultKind, Kind, Loss, Progress};
+use quorate::task::{CompareOrder, Order, Task};
+use quorate::tell::Tale;
+use quorate::verdict::{Outcome, RunSummary, Service};
+use serde_json::{Value, json};
+use std::sync::Arc;
+
+fn scenario(mut document: Value) -> Scenario {
+    document["version"] = json!(1);
+    from_json(&document.to_string()).expect("a scenario")
+}
+
+fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+    let mut run = scenario.run();
+    while run.advance(100_000) == Progress::Running {}
+    run
+}
+
+fn summary(document: Value) -> Arc<RunSummary> {
+    RunSummary::of(&*finished(&scenario(document)))
+}
+
+fn causes(summary: &RunSummary) -> Vec<&'static str> {
+    summary.outages.iter().map(|outage| outage.cause().id()).collect()
+}
+
+/// All that the narrator says, with a line for each stop.
+fn narration(document: Value) -> String {
+    let scenario = scenario(document);
+    let run = finished(&scenario);
+    let tale = Tale::of(&scenario, &[], false, &*run);
+    let captions = tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En));
+    captions.map(|caption| format!("{} {}\n", caption.text, caption.small)).collect()
+}
+
+#[track_caller]
+fn assert_has(text: &str, part: &str) {
+    assert!(text.contains(part), "“{part}” is missing from:\n{text}");
+}
+
+fn add(session: &mut Session, kind: FaultKind, from: u64, until: Option<u64>) {
+    let fault = Fault { kind, from: Time::ms(from), until: until.map(Time::ms) };
+    session.apply(Action::Edit(Edit::AddFault(fault), None));
+    session.settle();
+}
+
+const fn crash(node: u8) -> FaultKind {
+    FaultKind::Crash { node: NodeId(node), amnesia: false }
+}
+
+fn bars(session: &Session) -> [VotesBar; 2] {
+    let round = session.what_changed().expect("a comparison").cause.round.clone().expect("a round");
+    round.bars.map(|bar| bar.expect("a round in both runs"))
+}
+
+#[test]
+fn a_client_finds_the_new_leader_although_the_old_one_keeps_a_follower() {
+    let raft = summary(json!({"protocol": "raft", "nodes": 5, "duration": 4000,
+        "by_hand": [{"timeout": "S2", "timer": "Election", "at": 20}],
+        "faults": [{"partition": [["S2", "S3"]], "from": 1000}]}));
+    assert_eq!((raft.verdict.outcome(), raft.outages.len()), (Outcome::Fine, 1));
+    assert!(raft.outages[0].until < Time::ms(1_500), "the outage ends with the election");
+    let kafka =
+        summary(json!({"protocol": "kafka", "nodes": 4, "duration": 4000, "clients": [{"think": 90}],
+        "settings": {"replica.lag.time.max.ms": 400, "broker.session.timeout.ms": 360},
+        "faults": [{"partition": [["S1", "S4"]], "from": 650}]}));
+    let apart =
+        summary(json!({"protocol": "kafka", "nodes": 4, "duration": 4000, "clients": [{"think": 90}],
+        "settings": {"replica.lag.time.max.ms": 400, "broker.session.timeout.ms": 360},
+        "faults": [{"partition": [["S1", "S2"]], "from": 650}]}));
+    for run in [raft, kafka, apart] {
+        assert!(!causes(&run).contains(&"other"), "{:?}", run.outages);
+        assert!(run.requests.iter().any(|one| one.succeeded() > Some(Time::ms(3_500))));
+    }
+}
+
+#[test]
+fn a_side_with_a_quorum_is_never_stuck_after_one_partition() {
+    let document = |random: &mut Random| {
+        let weights: Vec<u32> = (0..3 + random.below(7)).map(|_| *random.pick(&[1, 1, 1, 2, 3, 9])).collect();
+        let side = loop {
+            let side: Vec<usize> = (0..weights.len()).filter(|_| random.below(2) == 0).collect();
+            let votes: u32 = side.iter().map(|node| weights[*node]).sum();
+            if !side.is_empty() && 2 * votes < weights.iter().sum() {
+                break side;
+            }
+        };
+        let side: Vec<String> = side.iter().map(|node| format!("S{}", node + 1)).collect();
+        json!({"version": 1, "protocol": random.pick(&["raft", "multi-paxos", "zab"]), "weights": weights,
+            "seed": random.below(1_000), "duration": 1_500, "clients": [{"retry": random.pick(&[100, 200, 1_000, 3_000])}],
+            "faults": [{"partition": [side], "from": random.below(1_500)}]})
+        .to_string()
+    };
+    fuzz(300, document, |document, _| {
+        let run = finished(&from_json(document).expect("a scenario"));
+        assert_eq!(Outcome::of(&*run), Outcome::Fine, "{document}");
+    });
+}
+
+#[test]
+fn late_replies_are_told_with_both_times() {
+    let text =
+        narration(json!({"protocol": "raft", "nodes": 3, "faults": [{"slow": {"by": 400}, "from": 500}]}));
+    assert_has(&text, "are now delayed by 400 ms");
+    let ending = text.lines().last().expect("an ending");
+    assert_has(ending, "The cluster is stuck");
+    assert_has(ending, "Because of the added delay (from 500 ms on), replies to “Election, term");
+    assert_has(ending, "gives up after");
+}
+
+#[test]
+fn each_kind_of_stuck_cluster_has_an_outage_with_its_own_cause() {
+    let cases = [
+        (
+            json!({"protocol": "raft", "nodes": 5, "leader": "S1", "settings": {"prevote": true}, "faults": [
+                {"crash": "S5", "from": 500}, {"cut": {"from": ["S1"], "to": ["S3", "S4"]}, "from": 500},
+                {"cut": {"from": ["S3", "S4"], "to": ["S1"]}, "from": 500}]}),
+            "no-leader",
+        ),
+        (
+            json!({"protocol": "replicated-commit", "nodes": 6, "clients": [{"asks": "pair"}],
+                "faults": [{"partition": [["S1", "S2", "S3"]], "from": 1000}]}),
+            "shard-unreachable",
+        ),
+        (
+            json!({"protocol": "vote", "nodes": 3, "settings": {"no_voters": 1},
+                "clients": [{"start": 100, "limit": 1}], "faults": [{"crash": "S1", "from": 1000}]}),
+            "no-quorum",
+        ),
+        (
+            json!({"protocol": "mysql-semisync", "nodes": 2, "faults": [{"crash": "S2", "from": 1000}],
+                "settings": {"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": 4_294_967_295_u32}}),
+            "waiting-for-replica",
+        ),
+    ];
+    for (document, cause) in cases {
+        let run = summary(document);
+        assert!(run.is_stuck() && run.ends_in_outage(), "{cause}");
+        assert_eq!(causes(&run).last(), Some(&cause));
+    }
+}
+
+#[test]
+fn a_stuck_run_with_writes_ends_in_an_outage_that_is_explained() {
+    fuzz(150, any_run, |document, _| {
+        let scenario = from_json(document).expect("a scenario");
+        let run = finished(&scenario);
+        if RunSummary::of(&*run).is_stuck() && quorate::check::writes_end(&*run).is_none() {
+            let cause = Cause::of_outage(&scenario, &*run, run.end());
+            assert!(cause.is_some_and(|cause| !cause.text(Lang::En).is_empty()), "{document}");
+        }
+    });
+}
+
+#[test]
+fn a_long_gap_on_slow_or_lossy_links_is_an_outage() {
+    let with =
+        |fault: Value| summary(json!({"protocol": "abd", "nodes": 3, "duration": 5000, "faults": [fault]}));
+    let slow = with(json!({"slow": {"by": 700}, "from": 500, "until": 3000}));
+    assert!(matches!(slow.outages[0].cause(), OutageCause::SlowLinks(time) if time.as_ms() > 1_400.0));
+    assert_eq!(causes(&with(json!({"loss": 0.95, "from": 500, "until": 3000})))[0], "message-loss");
+    assert_eq!(with(json!({"slow": {"by": 20}, "from": 500})).outages, []);
+}
+
+#[test]
+fn lock_clients_that_are_cut_off_are_no_replicas() {
+    let text = narration(json!({"protocol": "lock-service", "weights": [1, 1, 1, 0, 0, 0],
+        "clients": [{"target": "S4", "retry": 1000}], "faults": [{"partition": [["S4", "S5"]], "from": 1000, "until": 1800}]}));
+    assert_has(&text, "because S4 and S5 cannot reach the servers that have a quorum");
+}
+
+#[test]
+fn the_ending_says_how_long_a_recovery_takes() {
+    let text = narration(
+        json!({"protocol": "mysql-semisync", "nodes": 2, "faults": [{"crash": "S2", "from": 1000}],
+        "settings": {"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": 60_000}}),
+    );
+    assert_has(&text, "a write would succeed again within 59 s.");
+}
+
+#[test]
+fn full_loss_on_links_like_tcp_only_delays_messages() {
+    let text = narration(json!({"protocol": "zab", "nodes": 5, "duration": 3000, "network": {"delay": 2},
+        "clients": [{"every": 100}], "faults": [{"loss": 1, "from": 1000}]}));
+    assert!(!text.contains("every message is lost") && !text.contains("no working leader"), "{text}");
+}
+
+#[test]
+fn a_missed_deadline_is_not_checked_if_timers_only_fire_manually() {
+    let document = json!({"protocol": "paxos", "nodes": 3, "timers": "by-hand", "duration": 2200,
+        "network": {"delay": 10}, "clients": [], "by_hand": [{"propose": "S1", "write": {"value": "p"}, "at": 10},
+        {"drop": {"from": "S1", "to": "S2", "kind": "Accept"}, "at": 35},
+        {"drop": {"from": "S1", "to": "S3", "kind": "Accept"}, "at": 35}]});
+    let run = summary(document.clone());
+    assert_eq!((run.verdict.outcome(), run.verdict.unchecked.len()), (Outcome::Fine, 2));
+    assert_has(&narration(document), "it is not checked, because timers only fire manually");
+}
+
+#[test]
+fn the_recovery_check_gives_the_same_result_in_slices() {
+    let scenario = scenario(json!({"protocol": "pbft", "nodes": 7, "duration": 600,
+        "faults": [{"partition": [["S1", "S2", "S3"]], "from": 300}]}));
+    let (mut run, mut slices) = (finished(&scenario), 0);
+    while Service::advance_with(&mut *run, 1) == Progress::Running {
+        assert!(RunSummary::finished(&*run).is_none(), "no summary is made from half a check");
+        slices += 1;
+    }
+    assert!(slices > 1, "{slices}");
+    assert_eq!(RunSummary::finished(&*run), Some(RunSummary::of(&*finished(&scenario))));
+}
+
+#[test]
+fn the_narrator_tells_every_manual_action_and_the_margin_of_a_harmless_fault() {
+    let text = narration(
+        json!({"protocol": "two-phase-commit", "nodes": 3, "duration": 900, "network": {"delay": 10},
+        "clients": [{"limit": 1, "start": 10}], "by_hand": [
+        {"drop": {"from": "S3", "to": "S1", "kind": "Prepared"}, "at": 35},
+        {"delay": {"from": "S1", "to": "S3", "kind": "Prepare"}, "by": 2}]}),
+    );
+    assert_has(&text, "The Prepared message from S3 to S1 is dropped.");
+    assert_has(&text, "The Prepare message from S1 to S3 is delayed by 2 ms.");
+    let text = narration(json!({"protocol": "raft", "weights": [3, 2, 2, 1, 1], "duration": 900,
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 5}], "faults": [{"partition": [["S2", "S3"]], "from": 500}]}));
+    assert_has(&text, "is fired manually.");
+    assert_has(&text, "5 of 9 votes remain, and a quorum needs 5.");
+}
+
+#[test]
+fn a_slot_is_told_with_its_command() {
+    let text = narration(
+        json!({"protocol": "multi-paxos", "settings": {"machine": "tree"}, "duration": 1200,
+        "network": {"delay": 10}, "clients": [], "faults": [{"crash": "S1", "from": 316}], "by_hand": [
+        {"timeout": "S1", "timer": "Election", "at": 60}, {"propose": "S1", "mkdir": {"path": "/c"}, "at": 150},
+        {"propose": "S1", "move": {"from": "/c", "to": "/d"}, "at": 300}]}),
+    );
+    let again = text.lines().find(|line| line.contains("re-proposes")).expect("a proposal");
+    assert!(again.contains("/c") && again.contains("/d") && !text.contains("none"), "{text}");
+}
+
+#[test]
+fn a_heavy_node_is_missing_from_the_election_that_both_runs_have() {
+    let mut session = story("raft/in-both");
+    set(&mut session, S1, 4);
+    assert_eq!(
+        more(&session),
+        "S1 (4 votes) is down (330–700 ms), so S3 has 4 of the 5 votes that it needs for “Election, term 2” at 498 ms."
+    );
+    let [original, edited] = bars(&session);
+    assert_eq!((original.is_won, original.needed, edited.is_won, edited.needed), (true, 3, false, 5));
+    assert!(
+        edited
+            .shares
+            .iter()
+            .any(|share| (share.node, share.votes, share.answer) == (NodeId(0), 4, Answer::Down))
+    );
+    let comparison = &session.what_changed().expect("a comparison").comparison;
+    assert!(comparison.rows(Lang::En).iter().all(|row| row.cells[0] != row.cells[1]));
+    assert_eq!(
+        comparison.unchanged(Lang::En).as_deref(),
+        Some("Unchanged: no write is lost; safety holds; not stuck.")
+    );
+}
+
+#[test]
+fn another_chosen_value_is_traced_to_the_missing_promise_and_not_to_an_irrelevant_crash() {
+    let mut session = story("paxos/adopts");
+    add(&mut session, crash(2), 64, None);
+    assert_eq!(headline(&session), "“b” is chosen instead of “a”.");
+    assert_has(
+        &more(&session),
+        "S3 is down (from 64 ms on), so “Prepare 2” at 71 ms goes without S3. S2 proposes its own value",
+    );
+    assert_eq!(bars(&session)[0].note.get(Lang::En), "adopts a");
+    add(&mut session, crash(4), 180, Some(190));
+    assert_has(&more(&session), "Changing only the crash of S3 is enough to cause this.");
+    assert!(!more(&session).contains("S5"), "{}", more(&session));
+}
+
+#[test]
+fn a_harmless_fault_gets_its_margin_and_a_lasting_one_says_who_can_continue() {
+    let mut session = story("raft/in-both");
+    add(&mut session, crash(1), 800, None);
+    assert_eq!(headline(&session), "The outcome is the same. S1, S3, S4 and S5 can continue without S2.");
+    assert_has(&more(&session), "4 of 5 votes remain, and it needs 3");
+}
+
+#[test]
+fn a_saved_write_is_followed_to_the_next_primary() {
+    let mut session = story("primary-backup/split-brain");
+    set(&mut session, Parameter::Start(0), 480_000);
+    assert_has(&more(&session), "Write “b” reaches S4 at 464 ms, before the partition (480–1100 ms).");
+}
+
+#[test]
+fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_shorter_timeouts_are() {
+    let original = scenario(json!({"protocol": "raft", "nodes": 3, "duration": 1500, "clients": [],
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 5}], "faults": [{"crash": "S1", "from": 400}]}));
+    let outage = |session: &Session| {
+        let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
+        rows.into_iter().find(|row| row.label == "Longest outage")
+    };
+    let mut lucky = 0;
+    for from in [450, 500, 550, 600, 650, 700] {
+        let mut session = told(&original);
+        set(&mut session, Parameter::Start(0), from * 1_000);
+        assert!(outage(&session).is_none_or(|row| row.effect == Effect::Neither), "{from}");
+        lucky += usize::from(more(&session).starts_with("This is luck"));
+    }
+    assert!(lucky > 0);
+    let mut edited = original.clone();
+    edited.settings =
+        scenario(json!({"protocol": "raft", "nodes": 3, "settings": {"election": [70, 100]}})).settings;
+    let mut session = Session::new(edited, None);
+    session.apply(Action::MadeFrom(Box::new(original)));
+    session.settle();
+    assert_eq!(outage(&session).map(|row| row.effect), Some(Effect::Better));
+}
+
+#[test]
+fn a_comparison_of_protocols_has_the_outages_of_the_summary() {
+    let document = json!({"version": 1, "protocol": "raft", "nodes": 3, "duration": 2000,
+        "faults": [{"crash": "S1", "from": 800}, {"crash": "S2", "from": 900, "until": 1200}]});
+    let mut task = Task::new(&Order::Compare(CompareOrder {
+        document: document.to_string(),
+        protocols: vec!["raft".into()],
+    }));
+    while task.advance() {}
+    let [downtime] = task.downtimes() else { panic!("one row") };
+    assert_eq!(downtime.own, summary(document).downtime().0);
+    assert!(
+        downtime.range.0 < downtime.range.1 && (downtime.range.0..=downtime.range.1).contains(&downtime.own)
+    );
+}
+
+#[test]
+fn participants_in_doubt_are_told_from_a_mere_outage() {
+    let in_doubt = |from: u64| {
+        let original = find("two-phase-commit/both-or-neither").expect("a scenario");
+        let summary =
+            RunSummary::of(&*finished(&Parameter::Start(0).with(original, from * 1_000).expect("a fault")));
+        assert_eq!(causes(&summary), ["blocked-on-coordinator"]);
+        let fact = facts(&summary, Time(0)).into_iter().find(|(fact, _)| matches!(fact, Fact::InDoubt(_)));
+        fact.expect("a fact").0.clause(Lang::En)
+    };
+    assert_eq!(
+        [in_doubt(325), in_doubt(400)],
+        ["S2 and S3 are blocked in doubt", "no participant is blocked in doubt"]
+    );
+}
+
+#[test]
+fn a_paused_holder_loses_the_lock_when_its_lease_expires() {
+    let summary = RunSummary::of(&*finished(find("lock-service/fencing").expect("a scenario")));
+    let [first, second, ..] = summary.lock_holders[..] else { panic!("two holders") };
+    let until = first.until.expect("an end").0;
+    assert!(Time::ms(500) < until && until < second.from.0, "{first:?} {second:?}");
+}
+
+/// Whether the trace shows that a fault stops or delays a message or a node of a round, at the latest when the round ends.
+fn acts_on(fault: &Fault, bar: &VotesBar, run: &dyn Cluster) -> bool {
+    let takes_part = |node: NodeId| node == bar.asker || bar.shares.iter().any(|share| share.node == node);
+    let trace = run.trace();
+    let records =
+        trace.records()[..trace.after(bar.period.1)].iter().filter(|record| record.at() >= fault.from);
+    let mut own = records.filter(|record| takes_part(record.node) || takes_part(record.peer));
+    match fault.kind {
+        FaultKind::Crash { node, .. } | FaultKind::Pause { node } => {
+            takes_part(node) && fault.from <= bar.period.1
+        }
+        FaultKind::Partition { .. } | FaultKind::Cut { .. } => {
+            own.any(|record| matches!(record.detail(), Detail::Vanish { why: Loss::Cut | Loss::Broken, .. }))
+        }
+        FaultKind::Slow { from, to, .. } => own.any(|record| {
+            record.kind == Kind::Send && from.contains(record.node) && to.contains(record.peer)
+        }),
+        FaultKind::Loss { .. } => own.any(|record| {
+            run.plan().network.fifo || matches!(record.detail(), Detail::Vanish { why: Loss::Chance, .. })
+        }),
+        FaultKind::Jump { .. } => false,
+    }
+}
+
+#[test]
+fn a_fault_that_is_named_as_a_cause_acts_on_the_deciding_round() {
+    let checked = std::sync::atomic::AtomicUsize::new(0);
+    fuzz(150, any_run, |document, random| {
+        let original = from_json(document).expect("a scenario");
+        let mut changed: Value = serde_json::from_str(document).expect("JSON");
+        let faults = changed["faults"].as_array().cloned().unwrap_or_default();
+        changed["faults"] = faults.into_iter().chain([fault(random, original.weights.len())]).collect();
+        let Ok(edited) = from_json(&changed.to_string()) else { return };
+        let mut session = Session::new(edited, None);
+        session.apply(Action::MadeFrom(Box::new(original.clone())));
+        session.settle();
+        let Some(cause) = session.what_changed().map(|changed| &changed.cause) else { return };
+        let Some(round) = &cause.round else { return };
+        let before = finished(&original);
+        for fault in &cause.faults {
+            let runs = round
+                .bars
+                .iter()
+                .zip([&*before, session.run()])
+                .filter(|(_, run)| run.plan().faults.contains(fault));
+            let acts =
+                runs.filter_map(|(bar, run)| Some(acts_on(fault, bar.as_ref()?, run))).any(|acts| acts);
+            assert!(acts, "{fault:?} in “{}”\n{changed}", cause.text(Lang::En));
+            checked.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+        }
+    });
+    assert!(checked.into_inner() > 20);
+}
