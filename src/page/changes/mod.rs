@@ -1,8 +1,9 @@
-//! What an edit did: the table that compares the run with its original, and the list of the edits.
+//! What an edit did: the deciding round, the table that compares the run with its original, and the list of the edits.
 
 quorate::model::translations!(crate::changes);
 
 mod edits;
+mod round;
 
 use crate::host::{Host, PanelProps};
 use crate::timeline::strip::nearest_change;
@@ -16,7 +17,8 @@ const TITLE: Text = text!("What changed");
 pub(crate) fn reason(host: &Host, lang: Lang) -> String {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
     let hint = changed.comparison.is_same().then(|| nearest_change(host, lang)).flatten();
-    Vec::from_iter(changed.comparison.reason(lang).into_iter().chain(hint)).join(lang.marks().space)
+    let cause = Some(changed.cause.text(lang)).filter(|cause| !cause.is_empty());
+    Vec::from_iter(cause.into_iter().chain(hint)).join(lang.marks().space)
 }
 
 pub(crate) fn table(panel: &PanelProps) -> Html {
@@ -31,7 +33,7 @@ pub(crate) fn panel(panel: &PanelProps) -> Html {
     };
     html! {
         <div class={classes!("changes-panel", changed.comparison.is_alarming().then_some("broken"))}>
-            <div role="status" aria-atomic="true">
+            <div role="status" aria-atomic="true" aria-busy={changed.is_pending.to_string()}>
                 <b>{ crate::words::unbroken(&host.named(changed.headline.get(lang))) }</b>
                 <p>{ host.named(&reason(host, lang)) }</p>
             </div>
@@ -52,7 +54,8 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         let (class, effect) = match row.effect {
             Effect::Better => ("better", text!("better").get(lang)),
             Effect::Worse => ("worse", text!("worse").get(lang)),
-            Effect::Neither => (if original == edited { "same" } else { "other" }, ""),
+            Effect::Neither if row.is_luck => ("other", text!("luck").get(lang)),
+            Effect::Neither => ("other", ""),
         };
         // A new value is a new element, so that its highlight is played.
         html! {
@@ -68,8 +71,10 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         let is_unfolded = is_unfolded.clone();
         move |_| is_unfolded.set(!*is_unfolded)
     };
+    let rows = changed.comparison.rows(lang);
     html! {
-        <div class={classes!("changes-table", is_unfolded.then_some("unfolded"))}>
+        <div class={classes!("changes-table", is_unfolded.then_some("unfolded"), rows.is_empty().then_some("no-rows"))}>
+            <div class="deciding-room" aria-busy={changed.is_pending.to_string()}>{ for round::round(host, &changed, lang) }</div>
             <table aria-label={TITLE.get(lang)} onclick={toggle}>
                 <thead>
                     <tr>
@@ -82,8 +87,9 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
                         <td></td>
                     </tr>
                 </thead>
-                <tbody>{ for changed.comparison.rows(lang).into_iter().map(row) }</tbody>
+                <tbody>{ for rows.into_iter().map(row) }</tbody>
             </table>
+            <p class="unchanged">{ host.named(&changed.comparison.unchanged(lang).unwrap_or_default()) }</p>
             { edits::list(host, &changed, lang) }
         </div>
     }

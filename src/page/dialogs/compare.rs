@@ -7,7 +7,7 @@ use crate::controls::progress::bar;
 use crate::host::searches::{Kind, Search, Stands, use_searches};
 use crate::words::{self, compare as texts, say};
 use quorate::catalogue::{self, Entry, PROTOCOLS, Problem};
-use quorate::compare::Figures;
+use quorate::compare::{Downtime, Figures};
 use quorate::model::{Lang, PropertyWord, Text};
 use quorate::scenario::{Scenario, Words, to_json};
 use quorate::session::{Action, Edit};
@@ -115,7 +115,7 @@ fn state(props: &SearchProps, search: &Search) -> Html {
             { subject(search, lang) }
             <p class="search-said" aria-hidden="true">{ said.clone() }</p>
             <div class="search-line">{ going.then(|| bar(lang, texts::COMPARE, Some(f64::from(report.part) / 1e3))) }</div>
-            { table(props, &report.rows) }
+            { table(props, &report.rows, &search.downtimes) }
         </div>
     }
 }
@@ -126,7 +126,7 @@ const COLUMNS: [(Text, Option<Text>); 10] = [
     (texts::COL_REFUSED, Some(texts::HELP_REFUSED)),
     (texts::COL_STALE, Some(texts::HELP_STALE)),
     (texts::COL_LOST, Some(texts::HELP_LOST)),
-    (texts::COL_AWAY, Some(texts::HELP_AWAY)),
+    (texts::COL_OUTAGES, Some(texts::HELP_OUTAGES)),
     (texts::COL_LATENCY, Some(texts::HELP_LATENCY)),
     (texts::COL_ROUNDS, Some(texts::HELP_ROUNDS)),
     (texts::COL_MESSAGES, Some(texts::HELP_MESSAGES)),
@@ -134,11 +134,13 @@ const COLUMNS: [(Text, Option<Text>); 10] = [
     (texts::COL_BROKEN, None),
 ];
 
-fn table(props: &SearchProps, rows: &[(String, Option<Figures>)]) -> Html {
+fn table(props: &SearchProps, rows: &[(String, Option<Figures>)], downtimes: &[Downtime]) -> Html {
     let lang = props.panel.lang;
     let open = props.panel.host.read(|session| session.scenario().entry);
     let find = |id: &str| if id == open.spec.id { Some(open) } else { catalogue::find(id) };
-    let known = rows.iter().filter_map(|(id, figures)| Some((find(id)?, figures.as_ref())));
+    let known = rows.iter().enumerate();
+    let known = known
+        .filter_map(|(index, (id, figures))| Some((find(id)?, figures.as_ref().zip(downtimes.get(index)))));
     let head = COLUMNS.iter().map(
         |(name, help)| html! { <th key={name.en} scope="col" title={help.map(|help| help.get(lang))}>{ name.get(lang) }</th> },
     );
@@ -161,7 +163,7 @@ fn table(props: &SearchProps, rows: &[(String, Option<Figures>)]) -> Html {
     }
 }
 
-fn row(props: &SearchProps, entry: &'static Entry, figures: Option<&Figures>) -> Html {
+fn row(props: &SearchProps, entry: &'static Entry, figures: Option<(&Figures, &Downtime)>) -> Html {
     let lang = props.panel.lang;
     let name = entry.spec.name.get(lang);
     let open = {
@@ -179,9 +181,9 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<&Figures>) ->
     };
     let cells: Vec<Html> = match figures {
         None => vec![html! { <td key="none" class="faint" colspan="10">{ "…" }</td> }],
-        Some(figures) => {
+        Some((figures, downtime)) => {
             let scenario = props.panel.host.read(|session| session.scenario().under(entry));
-            let cells = cells(figures, &scenario, lang).into_iter().zip(COLUMNS);
+            let cells = cells(figures, *downtime, &scenario, lang).into_iter().zip(COLUMNS);
             cells
                 .map(|((text, class), (column, _))| html! { <td key={column.en} class={class}>{ text }</td> })
                 .collect()
@@ -190,7 +192,12 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<&Figures>) ->
     html! { <tr key={entry.spec.id}>{ for std::iter::once(head).chain(cells) }</tr> }
 }
 
-fn cells(figures: &Figures, scenario: &Scenario, lang: Lang) -> Vec<(String, &'static str)> {
+fn cells(
+    figures: &Figures,
+    downtime: Downtime,
+    scenario: &Scenario,
+    lang: Lang,
+) -> Vec<(String, &'static str)> {
     let (entry, plan) = (scenario.entry, scenario.plan());
     let number = |n: u32| count(n.into());
     let bad = |n: u32| (number(n), if n > 0 { "bad" } else { "" });
@@ -223,13 +230,14 @@ fn cells(figures: &Figures, scenario: &Scenario, lang: Lang) -> Vec<(String, &'s
     // A run knows from its start which checks do not apply.
     let skipped = if plan.rule.liars().is_empty() { 0 } else { scenario.run().undecided().len() };
     let broken = (words::findings::with_count(words::AND_UNCHECKED, broken.0, skipped, lang), broken.1);
-    let away = words::span(figures.unavailable_us);
+    let [own, least, most] = [downtime.own, downtime.range.0, downtime.range.1].map(words::span);
+    let away = if least == most { own } else { format!("{own} ({least} – {most})") };
     vec![
         (format!("{} / {}", number(figures.answered), number(figures.asked)), ""),
         (number(figures.refused), if figures.refused > 0 { "later" } else { "" }),
         bad(figures.stale),
         figures.lost.map_or_else(|| ("–".to_owned(), "faint"), bad),
-        (away, if figures.unavailable_us > 0 { "later" } else { "" }),
+        (away, if downtime.own > 0 { "later" } else { "" }),
         (latency, ""),
         (rounds, ""),
         (format!("{} + {}", number(figures.messages), number(figures.with_clients)), ""),

@@ -51,6 +51,8 @@ pub(crate) struct Search {
     pub(crate) subject: Rc<Words>,
     /// The latest report.
     pub(crate) report: Option<Rc<Report>>,
+    /// The downtimes that a comparison has found so far.
+    pub(crate) downtimes: Rc<[quorate::compare::Downtime]>,
     /// Its state.
     pub(crate) stands: Stands,
     /// Wall time from its start to the latest report, in ms.
@@ -121,8 +123,16 @@ impl Searches {
         });
         let stands = if job.is_some() { Stands::Going } else { Stands::Failed };
         let (order, subject, started) = (Rc::new(order), Rc::new(subject), dom::now_ms());
-        *slot.search.borrow_mut() =
-            Some(Search { order, subject, report: None, stands, elapsed_ms: 0.0, counted_ms: 0.0, started });
+        *slot.search.borrow_mut() = Some(Search {
+            order,
+            subject,
+            report: None,
+            downtimes: Rc::default(),
+            stands,
+            elapsed_ms: 0.0,
+            counted_ms: 0.0,
+            started,
+        });
         slot.seen.set(false);
         // This drops the previous worker, which stops it.
         slot.job.replace(job);
@@ -148,13 +158,13 @@ impl Searches {
     fn hear(&self, kind: Kind, heard: Heard) {
         match heard {
             Heard::Failed => self.end(kind, Stands::Failed),
-            Heard::Said(said) => {
+            Heard::Said(said, downtimes) => {
                 if let Some(search) = self.slot(kind).search.borrow_mut().as_mut() {
                     search.elapsed_ms = dom::now_ms() - search.started;
                     if counted(&said.report) > search.report.as_deref().map_or(0, counted) {
                         search.counted_ms = said.ms.into();
                     }
-                    search.report = Some(Rc::new(said.report));
+                    (search.report, search.downtimes) = (Some(Rc::new(said.report)), downtimes.into());
                 }
                 if !said.goes_on {
                     self.end(kind, Stands::Done);

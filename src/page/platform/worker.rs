@@ -8,6 +8,7 @@ use super::parts::later;
 use super::{dom, interpreter};
 use crate::words::NO_INTERPRETER;
 use js_sys::{Object, Reflect};
+use quorate::compare::Downtime;
 use quorate::course::{Test, TestReport};
 use quorate::scenario::{Words, from_json};
 use quorate::task::{ExploreOrder, Order, Report, Said, Task, What};
@@ -33,8 +34,8 @@ extern "C" {
 
 /// News from a worker.
 pub(crate) enum Heard {
-    /// A report; the last one says that it is the last.
-    Said(Box<Said>),
+    /// A report, with the downtimes if it is a comparison. The last one says that it is the last.
+    Said(Box<Said>, Vec<Downtime>),
     /// The worker did not start, or crashed.
     Failed,
 }
@@ -59,7 +60,10 @@ impl Job {
         heard: impl Fn(Heard) + 'static,
     ) -> Option<Self> {
         Self::spawn(value(order)?, file, move |said| {
-            heard(from_value(said).map_or(Heard::Failed, |said| Heard::Said(Box::new(said))))
+            heard(
+                from_value(said)
+                    .map_or(Heard::Failed, |(said, downtimes)| Heard::Said(Box::new(said), downtimes)),
+            )
         })
     }
 
@@ -159,7 +163,8 @@ impl Work {
             Self::Test(test) => return value(&(test.report(), goes_on)),
             Self::NoInterpreter => Report::Refused(Words::each(|lang| NO_INTERPRETER.get(lang).to_owned())),
         };
-        value(&Said { report, goes_on, ms })
+        let downtimes = if let Self::Task(task) = self { task.downtimes() } else { &[] };
+        value(&(Said { report, goes_on, ms }, downtimes))
     }
 }
 

@@ -27,7 +27,7 @@ pub(super) fn Strategy(props: &PartProps) -> Html {
     use_effect_with(order.clone(), move |order| {
         let order = order.clone();
         let job = Job::start(&Order::Strategy(order.clone()), move |heard| {
-            if let Heard::Said(said) = heard {
+            if let Heard::Said(said, _) = heard {
                 setter.set(Some((order.clone(), said.report)));
             }
         });

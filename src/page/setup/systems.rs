@@ -159,7 +159,7 @@ fn Choice(props: &PartProps) -> Html {
         use_effect_with(document, move |document| {
             let document = document.clone();
             let job = Job::start(&Order::Systems(SystemsOrder { document }), move |heard| {
-                if let Heard::Said(said) = heard
+                if let Heard::Said(said, _) = heard
                     && let Report::Systems(report) = said.report
                 {
                     costs.set(Rc::new(report.costs));

@@ -63,6 +63,10 @@ pub(crate) struct StageProps {
 #[derive(Default)]
 pub(crate) struct ChosenRound(pub(crate) Cell<Option<(NodeSet, u8)>>);
 
+/// The record with which a round begins that the Sequence view is to select.
+#[derive(Default)]
+pub(crate) struct WantedRound(pub(crate) Cell<Option<usize>>);
+
 /// The height that an embedded Sequence view needs to show its whole exchange, in px.
 #[derive(Default)]
 pub(crate) struct WantedHeight(pub(crate) Cell<i32>);

@@ -428,7 +428,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     html! {
         <>
             <div class={classes!("say-words", broken, long, past_words, headlined.map(|_| "answer"))}>
-                <div role="status" aria-live="polite" aria-atomic="true">
+                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={headlined.is_some_and(|changed| changed.is_pending).to_string()}>
                     <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
                 </div>

@@ -55,8 +55,7 @@ pub(crate) fn sentence(finding: Finding, lang: Lang) -> String {
 /// Says which checks do not apply to the run with the focus, if any.
 pub(crate) fn unchecked(session: &Session, lang: Lang) -> Option<String> {
     let verdict = session.focused().verdict();
-    let names: Vec<&str> = verdict.unchecked.iter().map(|check| check.property.name.get(lang)).collect();
-    not_checked(&names, lang)
+    not_checked(verdict.unchecked.iter().map(|check| (check.property.name.get(lang), check.why.en)), lang)
 }
 
 fn filled(text: Text, finding: Finding, lang: Lang) -> String {

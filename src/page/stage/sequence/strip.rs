@@ -2,6 +2,7 @@
 
 use crate::host::{ByAddress, SequenceProps};
 use crate::platform::dom;
+use crate::stage::WantedRound;
 use crate::stage::live::lab;
 use quorate::draw::{Clocks, Drawing, Sequence, Sight, Target};
 use quorate::model::{Lang, NodeSet, Time};
@@ -133,6 +134,12 @@ impl Strip {
         let inputs = self.inputs(session, props);
         let is_other_run = known.is_none_or(|known| known.scenario != inputs.scenario);
         self.chosen = self.chosen.filter(|_| !is_other_run);
+        if props.side == session.focus()
+            && let Some(start) = props.host.state::<WantedRound>().0.take()
+        {
+            (self.chosen, self.start) = (Some(Target::Round(start)), None);
+        }
+        let inputs = Inputs { chosen: self.chosen, start: self.start, ..inputs };
         sight.chosen = self.chosen;
         if is_other_run
             || known.is_some_and(|known| {

@@ -39,6 +39,10 @@ fn cause_labels(cause: OutageCause, lang: Lang) -> Vec<String> {
         OutageCause::WaitingForReplica(_) => (text!("awaiting a replica"), None),
         OutageCause::TooFewInSync { in_sync, needed } => (text!("too few in sync"), Some((in_sync, needed))),
         OutageCause::ControllerUnreachable => (text!("no controller"), None),
+        OutageCause::ClientsCutOff(_) => (text!("clients cut off"), None),
+        OutageCause::ShardsApart => (text!("shards cut off"), None),
+        OutageCause::SlowLinks(_) => (text!("slow links"), None),
+        OutageCause::LossyLinks(_) => (text!("packet loss"), None),
         OutageCause::Other => (text!("requests fail"), None),
     };
     let long =
@@ -122,7 +126,23 @@ impl Canvas<'_> {
                     "outage: {cause}",
                     cause = self.host.named(&explain::cause(cause, self.lang))
                 );
-                let texts = std::iter::once(whole)
+                // Participants that are in doubt hold their locks, which is worse than a coordinator that is merely away.
+                let is_blocked =
+                    |own: &&Tenure| own.from.0 < until && own.until.is_none_or(|(at, _)| at >= until);
+                let in_doubt =
+                    Fact::InDoubt(run.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect());
+                let blocked = in_doubt.kind().map(|_| {
+                    let clause = self.host.named(&in_doubt.clause(self.lang));
+                    [
+                        format!("{whole}{}{clause}", self.lang.marks().semicolon),
+                        clause,
+                        said!(self.lang, "in doubt"),
+                    ]
+                });
+                let texts = blocked
+                    .into_iter()
+                    .flatten()
+                    .chain([whole])
                     .chain(cause_labels(cause, self.lang).iter().map(|label| self.host.named(label)))
                     .collect();
                 Some(Bar {
