@@ -304,7 +304,7 @@ fn a_saved_write_is_followed_to_the_next_primary() {
 }
 
 #[test]
-fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_shorter_timeouts_are() {
+fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_longer_timeouts_are_a_cost() {
     let original = scenario(json!({"protocol": "raft", "nodes": 3, "duration": 1500, "clients": [],
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 5}], "faults": [{"crash": "S1", "from": 400}]}));
     let outage = |session: &Session| {
@@ -321,11 +321,11 @@ fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_shorter_timeouts_are() {
     assert!(lucky > 0);
     let mut edited = original.clone();
     edited.settings =
-        scenario(json!({"protocol": "raft", "nodes": 3, "settings": {"election": [70, 100]}})).settings;
+        scenario(json!({"protocol": "raft", "nodes": 3, "settings": {"election": [600, 900]}})).settings;
     let mut session = Session::new(edited, None);
     session.apply(Action::MadeFrom(Box::new(original)));
     session.settle();
-    assert_eq!(outage(&session).map(|row| row.effect), Some(Effect::Better));
+    assert_eq!(outage(&session).map(|row| row.effect), Some(Effect::Worse));
 }
 
 #[test]
@@ -370,7 +370,10 @@ fn a_paused_holder_loses_the_lock_when_its_lease_expires() {
 
 /// Whether the trace shows that a fault stops or delays a message or a node of a round, at the latest when the round ends.
 fn acts_on(fault: &Fault, bar: &VotesBar, run: &dyn Cluster) -> bool {
-    let takes_part = |node: NodeId| node == bar.asker || bar.shares.iter().any(|share| share.node == node);
+    // Dynamic voting and a sloppy quorum only ask the nodes that they can reach.
+    let needs_all = ["dynamic-voting", "version-store"].contains(&run.spec().id);
+    let takes_part =
+        |node: NodeId| needs_all || node == bar.asker || bar.shares.iter().any(|share| share.node == node);
     let trace = run.trace();
     let records =
         trace.records()[..trace.after(bar.period.1)].iter().filter(|record| record.at() >= fault.from);

@@ -93,7 +93,7 @@ fn a_run_that_ends_without_service_is_stuck_before_its_deadline() {
 }
 
 #[test]
-fn the_place_of_a_client_and_a_leader_without_a_quorum_are_named() {
+fn only_a_client_that_is_tied_to_the_minority_gets_no_reply() {
     let split = |side: Value, client: Value| {
         told(json!({"protocol": "raft", "duration": 6000, "faults": [{"partition": [side], "from": 500}],
             "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "clients": [client]}))
@@ -101,7 +101,7 @@ fn the_place_of_a_client_and_a_leader_without_a_quorum_are_named() {
     let said = split(json!(["S5"]), json!({"target": "S5", "local": true}));
     assert!(said.contains("c1 gets no reply because its node, S5,"), "{said}");
     let said = split(json!(["S1", "S2"]), json!({}));
-    assert!(said.contains("S1 is still the leader on its side"), "{said}");
+    assert!(said.contains("S1 and S2 are cut off") && said.contains("The cluster is not stuck."), "{said}");
 }
 
 #[test]

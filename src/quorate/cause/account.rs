@@ -20,7 +20,7 @@ pub(super) struct Account {
     pub clauses: Vec<Words>,
     /// The one of them that says why a round of an outage fails.
     pub failure: Option<Words>,
-    /// The faults that they name.
+    /// The faults that they blame for what decides.
     pub faults: Vec<Fault>,
     pub round: Option<Shown>,
     /// The first sentence that is about the original run.
@@ -47,14 +47,23 @@ impl Account {
         self
     }
 
-    /// Appends another account. The round of the first is shown, if it has one.
+    /// Appends the sentences of another account. The first one that has a round or a fault is what decides.
     pub(super) fn and(mut self, other: Option<Self>) -> Self {
         let Some(other) = other else { return self };
+        if self.round.is_none() && self.faults.is_empty() {
+            (self.round, self.faults) = (other.round, other.faults);
+        }
         self.original_from =
             self.original_from.or(other.original_from.map(|index| self.clauses.len() + index));
-        let mut all = other.clauses.into_iter().map(Some).fold(self.blaming(&other.faults), Self::then);
-        all.round = all.round.or(other.round);
-        all
+        other.clauses.into_iter().map(Some).fold(self, Self::then)
+    }
+
+    /// Puts the sentences of another account first. This one still decides.
+    pub(super) fn after(self, other: Self) -> Self {
+        match self.clauses.is_empty() {
+            true => other,
+            false => Self { clauses: other.clauses, ..Self::default() }.and(Some(self)),
+        }
     }
 
     /// Adds what a node of the edited run concludes, before what is said about the original.
@@ -335,8 +344,9 @@ impl Reading<'_> {
         });
         // The asker only waits for the slow votes because others are missing.
         let others = Vec::from_iter(gaps.iter().filter(|(_, gap)| gap.is_final()).copied());
-        let others = self.obstacles(round, &others).map(|(clause, account)| account.then(Some(clause)));
-        Some(Account { round: self.shown(round), ..Account::of(clause).blaming(fault) }.and(others))
+        let (others, blamed) = self.obstacles(round, &others).unzip();
+        let account = Account { round: self.shown(round), ..blamed.unwrap_or_default() };
+        Some(account.blaming(fault).then(Some(clause)).then(others))
     }
 
     /// Says that a round is won although some votes cannot come; `None` if all of them can.

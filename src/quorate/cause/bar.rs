@@ -75,6 +75,10 @@ impl Shown {
         self.key.subject.1.is_some()
     }
 
+    pub(super) const fn began(&self) -> Time {
+        self.key.at
+    }
+
     pub(super) const fn is_won(&self) -> bool {
         self.bar.is_won
     }

@@ -5,12 +5,12 @@ use super::account::Account;
 use super::bar::Shown;
 use super::parting::Pair;
 use super::request::name;
-use super::run::{Reading, Run, as_clause, at_ms, nodes};
+use super::run::{Reading, Run, as_clause, at_ms, during, nodes};
 use crate::explain::{Comparison, Fact, Focus, Period, Subject, listed};
 use crate::model::{NodeId, OutageCause, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::{Cluster, FaultKind};
+use crate::sim::{Cluster, Fault, FaultKind};
 use crate::verdict::{Configuration, Request, RunResult, Tenure};
 
 /// The sentences of a gain, from which on the original run gets none.
@@ -66,6 +66,20 @@ impl Run<'_> {
         }
     }
 
+    /// Begins an account with the effect of the `added` faults if it names none of them, because they tell the runs apart.
+    pub(super) fn with_added(&self, account: Account, added: &[Fault]) -> Account {
+        let is_named = |fault: &Fault| {
+            let times = during(Words::default(), fault);
+            account.faults.contains(fault)
+                || account.clauses.iter().any(|clause| clause.en.contains(&times.en))
+        };
+        let own_effect = |fault: &Fault| self.effect_of(fault).filter(|effect| effect.faults.contains(fault));
+        match added.iter().filter(|_| !added.iter().any(is_named)).find_map(own_effect) {
+            Some(effect) => account.first(2).after(effect.first(1)),
+            None => account,
+        }
+    }
+
     /// Explains why something that goes wrong in the original run goes better in this one.
     fn gain(&self, subject: &Subject, original: &Run<'_>, at: Time) -> Option<Account> {
         let before = original.alone(subject)?;
@@ -95,10 +109,11 @@ impl Run<'_> {
             let parting = pair.and_then(|pair| {
                 pair.parting(None).map(|parting| parting.first(1).and(pair.other_leader())).or_else(own_rule)
             });
-            parting
-                .unwrap_or_default()
-                .first(2)
-                .and(moved.or(kept).map(|fault| self.harmless_fault(fault).first(1)))
+            let harmless = moved.or(kept).map(|fault| self.harmless_fault(fault).first(1));
+            // A round that still fails does not explain a gain.
+            let harmless =
+                harmless.filter(|one| moved.is_some() || one.round.as_ref().is_none_or(Shown::is_won));
+            parting.unwrap_or_default().first(2).and(harmless)
         };
         let now = match subject {
             Subject::Loss(write) => {

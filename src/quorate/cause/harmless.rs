@@ -6,84 +6,32 @@ use super::votes::Gap;
 use crate::explain::Period;
 use crate::model::rounds::Needs;
 use crate::model::{NodeId, Time};
-use crate::rounds::{Round, RoundResult};
-use crate::scenario::words;
+use crate::rounds::{Message, Round, RoundResult};
+use crate::scenario::{Words, words};
 use crate::sim::Fault;
 
 impl Run<'_> {
-    /// What a fault of this run does, if the outcome does not depend on it.
-    pub(super) fn harmless_fault(&self, fault: &Fault) -> Account {
-        let periods = self
-            .summary
-            .outages
-            .iter()
-            .flat_map(|outage| Period::all(outage).map(move |period| (outage, period)));
-        let mut caused = periods
-            .filter(|(_, period)| fault.lasts_at(period.from))
-            .filter(|(outage, period)| self.faults_behind(outage, period).1.contains(&fault));
-        let reading = self.read(fault.from, self.summary.end);
-        let touches = |gap: &Gap<'_>| gap.fault() == Some(fault);
-        let interrupted = || {
+    /// The outage that a fault causes, or else the round or the request that it interrupts.
+    pub(super) fn effect_of(&self, fault: &Fault) -> Option<Account> {
+        let outage = || {
+            let periods = self
+                .summary
+                .outages
+                .iter()
+                .flat_map(|outage| Period::all(outage).map(move |period| (outage, period)));
+            let (_, period) = periods
+                .filter(|(_, period)| fault.lasts_at(period.from))
+                .find(|(outage, period)| self.faults_behind(outage, period).1.contains(&fault))?;
+            self.outage(&period)
+        };
+        let round = || {
+            let reading = self.read(fault.from, self.summary.end);
             let is_stopped = |round: &&Round| {
                 reading.counter(round).and_then(|node| self.stop_of(node, reading.period(round)))
                     == Some(fault)
             };
             reading.all.rounds.iter().filter(is_stopped).find_map(|round| reading.failure(round))
         };
-        let message = || {
-            let (message, gap) = reading
-                .all
-                .messages
-                .iter()
-                .find_map(|one| Some((one, self.loss_of(one, false).filter(touches)?)))?;
-            // A message that is sent again does no harm.
-            let is_copy = |other: &&crate::rounds::Message| {
-                (other.to, other.fact.code) == (message.to, message.fact.code) && other.sent > message.sent
-            };
-            let arrival = reading
-                .all
-                .messages
-                .iter()
-                .filter(is_copy)
-                .find(|other| other.loss(self.cluster.trace()).is_none())
-                .and_then(|other| other.end);
-            let again = arrival
-                .map(|arrival| words!("the next one arrives at {ms} ms", ms = at_ms(self.time(arrival))));
-            Some(reading.stopped(message, gap).then(again))
-        };
-        let idle = || {
-            let last = self.summary.requests.iter().map(|one| one.ended().unwrap_or(self.summary.end)).max();
-            let leader = self
-                .summary
-                .leaders
-                .iter()
-                .rfind(|leader| leader.from.0 <= fault.from)
-                .filter(|_| self.summary.shards.len() == 1);
-            let stops = |node: NodeId| self.impairment(fault).stops(node);
-            let is_follower = self.cluster.rule().voters().iter().any(stops)
-                && leader.is_some_and(|leader| !stops(leader.node));
-            let clause = match last {
-                _ if fault.from >= self.summary.end => {
-                    words!("{fault} begins after the run has ended", fault = self.dated(fault))
-                }
-                Some(last) if last <= fault.from => {
-                    words!(
-                        "{fault} only begins after the last request has been answered, at {ms} ms",
-                        fault = self.dated(fault),
-                        ms = at_ms(last)
-                    )
-                }
-                _ if is_follower => words!(
-                    "{state}, but it is not the leader, and no round needs it in that time",
-                    state = self.state(fault)
-                ),
-                Some(_) | None => {
-                    words!("{state}, but this stops no request and no vote", state = self.state(fault))
-                }
-            };
-            Account::of(clause)
-        };
-        let outage = caused.next().and_then(|(_, period)| self.outage(&period));
         let request = || {
             let mut waiting =
                 self.summary.requests.iter().filter(|one| one.ended().is_none_or(|at| at > fault.from));
@@ -93,13 +41,53 @@ impl Run<'_> {
             })?;
             self.request(first).filter(|account| account.faults.contains(fault))
         };
-        let account = outage
-            .or_else(interrupted)
-            .or_else(request)
-            .or_else(|| reading.closest(fault.from, &touches))
-            .or_else(message)
-            .unwrap_or_else(idle);
+        outage().or_else(round).or_else(request)
+    }
+
+    /// What a fault of this run does, if the outcome does not depend on it.
+    pub(super) fn harmless_fault(&self, fault: &Fault) -> Account {
+        let margin_or_message = || {
+            let reading = self.read(fault.from, self.summary.end);
+            reading
+                .closest(fault.from, &|gap| gap.fault() == Some(fault))
+                .or_else(|| reading.first_stopped(fault))
+        };
+        let account =
+            self.effect_of(fault).or_else(margin_or_message).unwrap_or_else(|| Account::of(self.idle(fault)));
         Account { faults: Vec::new(), ..account }
+    }
+
+    /// Says why a fault stops nothing.
+    fn idle(&self, fault: &Fault) -> Words {
+        let last = self.summary.requests.iter().map(|one| one.ended().unwrap_or(self.summary.end)).max();
+        let leader = self
+            .summary
+            .leaders
+            .iter()
+            .rfind(|leader| leader.from.0 <= fault.from)
+            .filter(|_| self.summary.shards.len() == 1);
+        let stops = |node: NodeId| self.impairment(fault).stops(node);
+        let is_follower = self.cluster.rule().voters().iter().any(stops)
+            && leader.is_some_and(|leader| !stops(leader.node));
+        match last {
+            _ if fault.from >= self.summary.end => {
+                words!("{fault} begins after the run has ended", fault = self.dated(fault))
+            }
+            Some(last) if last <= fault.from => {
+                words!(
+                    "{fault} only begins after the last request has been answered, at {ms} ms",
+                    fault = self.dated(fault),
+                    ms = at_ms(last)
+                )
+            }
+            _ if is_follower => words!(
+                "{state}, but it is not the leader, and no round needs it in that time",
+                state = self.state(fault)
+            ),
+            Some(_) | None => {
+                words!("{state}, but this stops no request and no vote", state = self.state(fault))
+            }
+        }
     }
 
     /// The same for a fault that was at another time in the original run.
@@ -160,6 +148,21 @@ impl Run<'_> {
 }
 
 impl Reading<'_> {
+    /// Tells the first message that a fault stops, and when the next of its kind arrives.
+    fn first_stopped(&self, fault: &Fault) -> Option<Account> {
+        let (run, messages) = (self.run, &self.all.messages);
+        let stopped = |one| Some((one, run.loss_of(one, false).filter(|gap| gap.fault() == Some(fault))?));
+        let (message, gap) = messages.iter().find_map(stopped)?;
+        let is_copy = |other: &&Message| {
+            (other.to, other.fact.code) == (message.to, message.fact.code) && other.sent > message.sent
+        };
+        let next = messages.iter().filter(is_copy).find(|other| other.loss(run.cluster.trace()).is_none());
+        let again = next
+            .and_then(|next| next.end)
+            .map(|arrival| words!("the next one arrives at {ms} ms", ms = at_ms(run.time(arrival))));
+        Some(self.stopped(message, gap).then(again))
+    }
+
     /// Explains the round from a time on in which gaps of some kind leave the smallest margin.
     fn closest(&self, from: Time, is_wanted: &dyn Fn(&Gap<'_>) -> bool) -> Option<Account> {
         let tallied =

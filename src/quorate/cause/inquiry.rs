@@ -110,61 +110,45 @@ impl Edit {
         // The headings of rounds name entries as far as the logs still have them.
         runs.iter_mut().for_each(|run| run.seek(Moment::Time(run.end())));
         let (before, now, needed) = (&runs[0].plan().faults, &runs[1].plan().faults, reduced.plan().faults);
-        let irrelevant = Vec::from_iter(now.iter().filter(|fault| !needed.contains(fault)).cloned());
-        // A fault that was moved without an effect may still be a part of the cause.
-        let irrelevant = Vec::from_iter(
-            irrelevant
-                .into_iter()
-                .filter(|fault| before.iter().all(|old| old.kind != fault.kind || now.contains(old))),
-        );
+        // A fault that was only moved may be a part of the cause, even if the move has no effect.
+        let is_moved = |fault: &Fault| before.iter().any(|old| old.kind == fault.kind && !now.contains(old));
+        let added = now.iter().filter(|fault| !before.contains(fault) && !is_moved(fault));
+        let (added, irrelevant): (Vec<_>, _) = added.cloned().partition(|fault| needed.contains(fault));
         let original = Run { is_original: true, ..Run::new(&self.original, &*runs[0]) };
         let edited = Run { irrelevant, ..Run::new(&self.edited, &*runs[1]) };
-        let mut account = self
-            .comparison
-            .focuses
-            .iter()
-            .find_map(|focus| edited.finding(focus, &original).filter(|one| !one.clauses.is_empty()));
+        let mut findings =
+            self.comparison.focuses.iter().filter_map(|focus| edited.finding(focus, &original));
+        let mut account = findings.find(|one| !one.clauses.is_empty()).unwrap_or_default();
         let relevant = self.edits(reduced);
-        if !self.comparison.is_same()
-            && relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_)))
-        {
-            account = Some(edited.with_setting(account.unwrap_or_default(), &original));
+        if self.comparison.is_same() {
+            // If the same failure remains, it explains why the edit does not help.
+            let harmless = self.harmless(&edited, &original, &account.faults);
+            account = account.after(harmless.unwrap_or_default());
+        } else if relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_))) {
+            account = edited.with_setting(account, &original);
+        } else {
+            account = edited.with_added(account, &added);
         }
         if self.comparison.is_about_luck() {
             let chance = words!(
                 "this is luck: the difference comes from random timeouts and delays, and disappears with other seeds"
             );
-            account = Some(Account::of(chance).and(account.map(|account| account.first(2))));
-        } else if self.comparison.is_same() {
-            // If the same failure remains, it explains why the edit does not help.
-            let failure = account.unwrap_or_default();
-            account = Some(
-                self.harmless(&edited, &original, &failure.faults).unwrap_or_default().and(Some(failure)),
-            );
+            account = Account::of(chance).and(Some(account.first(2)));
         }
         // What the rules tolerate takes one short sentence, so it is explained beside another finding.
-        let rules =
-            self.comparison.focuses.iter().skip(1).find(|focus| matches!(focus.subject, Subject::Rules(_)));
-        account = account.map(|account| match account.clauses.len() {
-            1 | 2 => {
-                account.concluding(rules.and_then(|focus| edited.finding(focus, &original)?.clauses.pop()))
-            }
-            _ => account,
-        });
-        let is_reduced = relevant.len() < self.edits(&self.edited).len() && !self.comparison.is_about_luck();
-        let names = Vec::from_iter(relevant.iter().map(|edit| self.name(*edit, reduced, &edited)));
-        let listed =
-            |lang| listed_with_and(&Vec::from_iter(names.iter().map(|name| name.get(lang).to_owned())), lang);
-        let account =
-            account.unwrap_or_default().then(is_reduced.then(|| {
-                words!("changing only {edits} is enough to cause this", edits = Words::each(listed))
-            }));
-        let other = if account.round.as_ref().is_some_and(|round| round.is_of_original) {
-            &edited
-        } else {
-            &original
-        };
-        Cause::of(account, Some(other))
+        let mut others =
+            self.comparison.focuses.iter().skip(1).filter(|_| matches!(account.clauses.len(), 1 | 2));
+        let rules = others.find(|focus| matches!(focus.subject, Subject::Rules(_)));
+        account = account.concluding(rules.and_then(|focus| edited.finding(focus, &original)?.clauses.pop()));
+        if relevant.len() < self.edits(&self.edited).len() && !self.comparison.is_about_luck() {
+            let names = Vec::from_iter(relevant.iter().map(|edit| self.name(*edit, reduced, &edited)));
+            let edits = Words::each(|lang| {
+                listed_with_and(&Vec::from_iter(names.iter().map(|name| name.get(lang).to_owned())), lang)
+            });
+            account = account.then(Some(words!("changing only {edits} is enough to cause this", edits)));
+        }
+        let is_of_original = account.round.as_ref().is_some_and(|round| round.is_of_original);
+        Cause::of(account, Some(if is_of_original { &edited } else { &original }))
     }
 
     /// Says why the edits make no difference, apart from those of faults whose effect is `known`.

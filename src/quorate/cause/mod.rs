@@ -49,7 +49,7 @@ pub struct Cause {
     clauses: Vec<Words>,
     /// The one of them that says why a round of an outage fails.
     pub(crate) failure: Option<Words>,
-    /// The faults that it names as a cause, of either run.
+    /// The faults that it blames for the round, message or lack of reach that decided the finding. They may be of either run.
     pub faults: Vec<Fault>,
     /// The round that decided the finding.
     pub round: Option<DecidingRound>,

@@ -47,8 +47,12 @@ impl<'a> Run<'a> {
         let refused = reading.refused_component(outage.from(), main);
         // Dynamic voting has adapted to the faults before the outage.
         faults.retain(|fault| refused.is_none() || fault.from >= outage.from());
-        let fits =
-            |failure: &Account| is_open_question || faults.iter().any(|fault| failure.faults.contains(fault));
+        let fits = |failure: &Account| {
+            let began = failure.round.as_ref().map(Shown::began);
+            let is_named = |fault: &&Fault| failure.faults.contains(fault);
+            let acts = |fault: &&Fault| is_named(fault) || began >= Some(fault.from);
+            is_open_question || faults.iter().any(is_named) && faults.iter().all(acts)
+        };
         let failure = refused.or_else(|| reading.failure_in(main, &fits));
         let is_told = |fault: &&Fault| failure.as_ref().is_some_and(|failure| failure.faults.contains(fault));
         // A failing election does not say what has become of the leader.
@@ -64,11 +68,10 @@ impl<'a> Run<'a> {
             .or_else(|| stays_leaderless.then(|| Account::of(words!("no other node takes over"))));
         let count = if lack.is_some() || ending.is_some() { 1 } else { 2 };
         let reason = failure.as_ref().and_then(|failure| failure.clauses.first().cloned());
-        let account = lack
-            .unwrap_or_default()
-            .and(failure.map(|failure| failure.first(count)))
-            .then(self.doubt(period))
-            .and(ending);
+        let lack = lack.unwrap_or_default();
+        let blamed = lack.faults.clone();
+        let account = failure.unwrap_or_default().first(count).then(self.doubt(period)).and(ending);
+        let account = account.after(Account { faults: Vec::new(), ..lack }).blaming(&blamed);
         Some(Account { failure: reason, ..account })
             .filter(|account| !account.clauses.is_empty())
             .or_else(|| self.missed_deadline(period))

@@ -68,11 +68,11 @@ impl Comparison {
 
     /// What the headline reports, the most important first.
     fn findings(&self) -> impl Iterator<Item = &Difference> {
-        // Other gains, and points of the protocol, usually follow from the cost.
+        // Other gains, and points of the protocol that are no longer reached, usually follow from the cost.
         let outranks = |(gain, cost): (&Difference, &Difference)| {
             gain.topic() < cost.topic()
                 && (cost.topic() > Topic::Replies
-                    || gain.topic() <= Topic::Result && !matches!(gain.edited, Fact::Point(..)))
+                    || gain.topic() <= Topic::Result && !matches!(gain.edited, Fact::Point(_, false)))
         };
         let is_gain_first = self.gain.as_ref().zip(self.cost.as_ref()).is_some_and(outranks);
         let news = if is_gain_first { [&self.gain, &self.cost] } else { [&self.cost, &self.gain] };
@@ -161,7 +161,8 @@ impl Comparison {
     #[must_use]
     pub fn moment(&self) -> Time {
         let run = &self.edited;
-        let at = (self.focuses.iter().find_map(|focus| focus.at))
+        let own = self.focuses.iter().filter(|focus| !focus.is_of_original);
+        let at = (own.chain(&self.focuses).find_map(|focus| focus.at))
             .or(self.findings().find_map(|aspect| aspect.at))
             .or(self.first_new_fault())
             .or(run.leaders.first().map(|leader| leader.from.0).filter(|at| at.0 > 0))

@@ -34,7 +34,8 @@ impl Comparison {
             .cost
             .as_ref()
             .is_some_and(|cost| matches!(cost.topic(), Topic::Safety | Topic::Overlap | Topic::Staleness));
-        let is_slight = self.gain.as_ref().is_some_and(|gain| is_alike(&gain.original, &gain.edited));
+        let is_slight = self.gain.as_ref().is_some_and(|gain| is_alike(&gain.original, &gain.edited))
+            && (first_tries(&self.original) == 0) == (first_tries(&self.edited) == 0);
         let news = match [&self.gain, &self.cost]
             .map(|aspect| aspect.as_ref().map(|aspect| self.clause(aspect, lang)))
         {
@@ -45,7 +46,7 @@ impl Comparison {
                 sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
             }
             [Some(point), Some(cost)]
-                if self.gain.as_ref().is_some_and(|gain| matches!(gain.edited, Fact::Point(..))) =>
+                if self.gain.as_ref().is_some_and(|gain| matches!(gain.edited, Fact::Point(_, false))) =>
             {
                 sentence(said!(lang, "{change}, and {cost}", change = cost, cost = point), lang)
             }
