@@ -295,7 +295,8 @@ export interface Outage {
   until: number;
   /** The cause that lasts longest. Later releases may add others. */
   cause: "no-server-running" | "no-quorum" | "no-leader" | "electing" | "competing-proposers" | "blocked-on-coordinator"
-    | "waiting-for-replica" | "too-few-in-sync-replicas" | "controller-unreachable" | "other" | (string & {});
+    | "waiting-for-replica" | "too-few-in-sync-replicas" | "controller-unreachable" | "clients-cut-off"
+    | "shard-unreachable" | "slow-links" | "message-loss" | "other" | (string & {});
 }
 
 /** Gives the link that opens a scenario in the page. */

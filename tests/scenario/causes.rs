@@ -9,7 +9,7 @@ use quorate::explain::{Effect, Fact, facts};
 use quorate::model::{Lang, NodeId, OutageCause, Time};
 use quorate::rounds::Answer;
 use quorate::scenario::{Parameter, Scenario, find, from_json};
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Action, Edit, Intent, Session};
 use quorate::sim::{Cluster, Detail, Fault, FaultKind, Kind, Loss, Progress};
 use quorate::task::{CompareOrder, Order, Task};
 use quorate::tell::Tale;
@@ -76,10 +76,11 @@ fn a_client_finds_the_new_leader_although_the_old_one_keeps_a_follower() {
         summary(json!({"protocol": "kafka", "nodes": 4, "duration": 4000, "clients": [{"think": 90}],
         "settings": {"replica.lag.time.max.ms": 400, "broker.session.timeout.ms": 360},
         "faults": [{"partition": [["S1", "S4"]], "from": 650}]}));
-    let apart =
-        summary(json!({"protocol": "kafka", "nodes": 4, "duration": 4000, "clients": [{"think": 90}],
+    let apart = summary(
+        json!({"protocol": "kafka", "nodes": 4, "duration": 6000, "clients": [{"think": 90, "reads": 80}],
         "settings": {"replica.lag.time.max.ms": 400, "broker.session.timeout.ms": 360},
-        "faults": [{"partition": [["S1", "S2"]], "from": 650}]}));
+        "faults": [{"partition": [["S1", "S2"]], "from": 650}]}),
+    );
     for run in [raft, kafka, apart] {
         assert!(!causes(&run).contains(&"other"), "{:?}", run.outages);
         assert!(run.requests.iter().any(|one| one.succeeded() > Some(Time::ms(3_500))));
@@ -137,6 +138,15 @@ fn each_kind_of_stuck_cluster_has_an_outage_with_its_own_cause() {
         (
             json!({"protocol": "vote", "nodes": 3, "settings": {"no_voters": 1},
                 "clients": [{"start": 100, "limit": 1}], "faults": [{"crash": "S1", "from": 1000}]}),
+            "waiting-for-replica",
+        ),
+        (
+            json!({"protocol": "vote", "nodes": 3, "duration": 2000, "faults": [{"crash": "S3", "from": 830}]}),
+            "waiting-for-replica",
+        ),
+        (
+            json!({"protocol": "raft", "nodes": 3, "duration": 3000,
+                "faults": [{"crash": "S2", "from": 3000}, {"crash": "S3", "from": 3000}]}),
             "no-quorum",
         ),
         (
@@ -162,6 +172,57 @@ fn a_stuck_run_with_writes_ends_in_an_outage_that_is_explained() {
             assert!(cause.is_some_and(|cause| !cause.text(Lang::En).is_empty()), "{document}");
         }
     });
+}
+
+#[test]
+fn a_slow_link_that_no_write_needs_is_not_blamed() {
+    let run = summary(json!({"protocol": "raft", "nodes": 5, "duration": 3000, "leader": "S1",
+        "clients": [{"retry": 2000, "target": "S3"}],
+        "faults": [{"slow": {"from": ["S1"], "to": ["S5"], "by": 110}, "from": 0}, {"crash": "S3", "from": 0}]}));
+    assert_eq!(run.outages, []);
+}
+
+#[test]
+fn a_stuck_ending_names_the_faults_that_last() {
+    let text =
+        narration(json!({"protocol": "raft", "nodes": 3, "duration": 3000, "leader": "S1", "faults": [
+        {"partition": [["S1"], ["S2"]], "from": 1000, "until": 1500},
+        {"crash": "S2", "from": 1400}, {"crash": "S3", "from": 1400}]}));
+    let ending = text.lines().last().expect("an ending");
+    assert_has(ending, "S3 is down (from 1400 ms on)");
+    assert!(!ending.contains("partition"), "{ending}");
+    let text =
+        narration(json!({"protocol": "zab", "nodes": 3, "faults": [{"slow": {"by": 400}, "from": 0}]}));
+    assert_has(text.lines().last().expect("an ending"), "a round trip");
+}
+
+#[test]
+fn a_recovery_after_more_than_ten_minutes_is_stuck_with_any_client() {
+    for clients in [json!([{}]), json!([{"limit": 2}])] {
+        let run = summary(json!({"protocol": "mysql-semisync", "nodes": 2, "clients": clients,
+            "faults": [{"crash": "S2", "from": 1000}],
+            "settings": {"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": 900_000}}));
+        assert!(run.is_stuck(), "{clients}");
+    }
+}
+
+#[test]
+fn a_cluster_without_a_quorum_is_stuck_with_manual_timers_too() {
+    let run = summary(json!({"protocol": "raft", "nodes": 3, "timers": "by-hand", "duration": 9000,
+        "faults": [{"crash": "S1", "from": 300}, {"crash": "S2", "from": 300}]}));
+    assert_eq!(run.verdict.outcome(), Outcome::Stuck);
+}
+
+#[test]
+fn an_edit_replaces_a_cause_that_is_still_being_computed() {
+    let [mut hurried, mut patient] = [(); 2].map(|()| story("raft/in-both"));
+    set(&mut patient, S1, 4);
+    hurried.perform(Intent::Set { parameter: S1, value: 2, gesture: None }).expect("no refusal");
+    while !hurried.what_changed().is_some_and(|changed| changed.is_pending) {
+        hurried.tick(0.0, || false);
+    }
+    set(&mut hurried, S1, 4);
+    assert_eq!((headline(&hurried), more(&hurried)), (headline(&patient), more(&patient)));
 }
 
 #[test]
@@ -292,7 +353,10 @@ fn another_chosen_value_is_traced_to_the_missing_promise_and_not_to_an_irrelevan
 fn a_harmless_fault_gets_its_margin_and_a_lasting_one_says_who_can_continue() {
     let mut session = story("raft/in-both");
     add(&mut session, crash(1), 800, None);
-    assert_eq!(headline(&session), "The outcome is the same. S1, S3, S4 and S5 can continue without S2.");
+    assert_eq!(
+        headline(&session),
+        "The outcome is the same. In the end, S1, S3, S4 and S5 can continue without S2."
+    );
     assert_has(&more(&session), "4 of 5 votes remain, and it needs 3");
 }
 
@@ -368,31 +432,38 @@ fn a_paused_holder_loses_the_lock_when_its_lease_expires() {
     assert!(Time::ms(500) < until && until < second.from.0, "{first:?} {second:?}");
 }
 
-/// Whether the trace shows that a fault stops or delays a message or a node of a round, at the latest when the round ends.
+/// Whether the trace shows that a fault stops or delays a node or a message of a round while that is open, or else the leader
+/// that the round has to replace.
 fn acts_on(fault: &Fault, bar: &VotesBar, run: &dyn Cluster) -> bool {
     // Dynamic voting and a sloppy quorum only ask the nodes that they can reach.
     let needs_all = ["dynamic-voting", "version-store"].contains(&run.spec().id);
     let takes_part =
         |node: NodeId| needs_all || node == bar.asker || bar.shares.iter().any(|share| share.node == node);
-    let trace = run.trace();
-    let records =
-        trace.records()[..trace.after(bar.period.1)].iter().filter(|record| record.at() >= fault.from);
-    let mut own = records.filter(|record| takes_part(record.node) || takes_part(record.peer));
-    match fault.kind {
-        FaultKind::Crash { node, .. } | FaultKind::Pause { node } => {
-            takes_part(node) && fault.from <= bar.period.1
+    let (summary, trace) = (RunSummary::of(run), run.trace());
+    let outage = summary.outages.iter().find(|one| one.from() <= bar.period.1 && bar.period.0 <= one.until);
+    let since = outage.map_or(bar.period.0, |outage| outage.from().min(bar.period.0));
+    let records = trace.records()[..trace.after(bar.period.1)].iter();
+    let mut own = records
+        .filter(|record| record.at() >= fault.from.max(since))
+        .filter(|record| takes_part(record.node) || takes_part(record.peer));
+    let lasts = fault.from <= bar.period.1 && fault.until.is_none_or(|until| until >= since);
+    lasts
+        && match fault.kind {
+            FaultKind::Crash { node, .. } | FaultKind::Pause { node } => takes_part(node),
+            FaultKind::Partition { .. } | FaultKind::Cut { .. } => {
+                needs_all
+                    || own.any(|record| {
+                        matches!(record.detail(), Detail::Vanish { why: Loss::Cut | Loss::Broken, .. })
+                    })
+            }
+            FaultKind::Slow { from, to, .. } => own.any(|record| {
+                record.kind == Kind::Send && from.contains(record.node) && to.contains(record.peer)
+            }),
+            FaultKind::Loss { .. } => own.any(|record| {
+                run.plan().network.fifo || matches!(record.detail(), Detail::Vanish { why: Loss::Chance, .. })
+            }),
+            FaultKind::Jump { .. } => false,
         }
-        FaultKind::Partition { .. } | FaultKind::Cut { .. } => {
-            own.any(|record| matches!(record.detail(), Detail::Vanish { why: Loss::Cut | Loss::Broken, .. }))
-        }
-        FaultKind::Slow { from, to, .. } => own.any(|record| {
-            record.kind == Kind::Send && from.contains(record.node) && to.contains(record.peer)
-        }),
-        FaultKind::Loss { .. } => own.any(|record| {
-            run.plan().network.fifo || matches!(record.detail(), Detail::Vanish { why: Loss::Chance, .. })
-        }),
-        FaultKind::Jump { .. } => false,
-    }
 }
 
 #[test]
@@ -408,7 +479,16 @@ fn a_fault_that_is_named_as_a_cause_acts_on_the_deciding_round() {
         session.apply(Action::MadeFrom(Box::new(original.clone())));
         session.settle();
         let Some(cause) = session.what_changed().map(|changed| &changed.cause) else { return };
-        let Some(round) = &cause.round else { return };
+        // A lost write has two rounds, and only its replication is shown.
+        let has_loss = |changed: &&std::rc::Rc<quorate::session::WhatChanged>| {
+            [&changed.comparison.original, &changed.comparison.edited]
+                .iter()
+                .any(|run| run.requests.iter().any(|one| one.is_lost))
+        };
+        let Some(round) = cause.round.as_ref().filter(|_| session.what_changed().filter(has_loss).is_none())
+        else {
+            return;
+        };
         let before = finished(&original);
         for fault in &cause.faults {
             let runs = round

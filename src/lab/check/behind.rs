@@ -32,15 +32,21 @@ pub fn really_stuck(run: &dyn Cluster) -> Option<&Stuck> {
 
 /// Whether a missed deadline means that the cluster is stuck: its property is overdue at the end too, not only
 /// because of nodes that are left behind, and the cluster does not recover if the run continues. If timers only
-/// fire manually, no node or client can retry, so a missed deadline says nothing about the protocol.
+/// fire manually, no node or client can retry, so a missed deadline only counts if the quorum is lost for good.
 #[doc(hidden)]
 #[must_use]
 pub fn is_stuck(run: &dyn Cluster, missed: &Stuck) -> bool {
     let last = run.overdue().iter().find(|last| last.property == missed.property);
     last.is_some_and(|last| left_behind(run, last).is_none())
         && asked_in_vain(run).is_none()
-        && !run.plan().timers_by_hand
+        && (!run.plan().timers_by_hand || has_lost_quorum(run))
         && (Service::is_pending(run) || Service::of(run) != Service::Serving)
+}
+
+/// Whether no node reaches a quorum once all faults that end have ended.
+fn has_lost_quorum(run: &dyn Cluster) -> bool {
+    let repaired = run.plan().faults.iter().filter_map(|fault| fault.until).fold(run.end(), Time::max);
+    !NodeId::all(run.rule().nodes()).any(|node| reaches_quorum(run, node, repaired))
 }
 
 /// The honest nodes that are up at the end of a run, and cut off from a quorum that others have.

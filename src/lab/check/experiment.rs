@@ -74,8 +74,13 @@ pub(super) fn begin(run: &dyn Cluster) -> Check {
         });
     }
     let attempt = async move |experiment: &mut Experiment| {
-        experiment.finish_requests(|experiment, one| !experiment.is_excused(one)).await
-            && (is_healthy(experiment.operations()) || experiment.serves_from(settled).await)
+        if !experiment.finish_requests(|experiment, one| !experiment.is_excused(one)).await {
+            return false;
+        }
+        // A very long wait for a fault's effects must not become extra time for the recovery.
+        let (now, is_far) = (experiment.now, settled > experiment.now + Span(DEADLINE_MAX.0 / 10));
+        is_healthy(experiment.operations())
+            || (!is_far || experiment.serves_from(now).await) && experiment.serves_from(settled).await
     };
     Check::Running(Sliced::new(async move {
         // A distant repair is only awaited if the cluster needs it.

@@ -1,7 +1,7 @@
 //! The clients: closed and open loops, retries and redirects, and the history of their requests.
 
 use super::random::{Force, Stream};
-use super::suspicion::Suspicion;
+use super::suspicion::{Suspicion, is_read};
 use crate::model::{
     ClientId, Command, Context, Key, NAMES, NodeId, NodeSet, Op, Outcome, Path, RequestId, Span, SpanRange,
     Time, TreeOp, Value,
@@ -329,12 +329,8 @@ impl Client {
         let pending = self.pending.get_mut(&seq)?;
         let node = NodeId((pending.node.0 + 1) % self.nodes);
         self.node = node;
-        // A change of weights can take many timeouts at a leader that works.
-        if !matches!(pending.op, Op::Reweigh { .. }) {
-            self.suspicion.note_failure(pending.node, self.nodes);
-        }
-        let changes = !matches!(pending.op, Op::Noop | Op::Read { .. } | Op::ReadAt { .. });
-        pending.given_up = changes && !self.retries;
+        self.suspicion.note_failure(pending.op, pending.node, self.nodes);
+        pending.given_up = !is_read(pending.op) && !self.retries;
         let pending = *pending;
         Some(if pending.given_up {
             Overdue::GivenUp(pending)
@@ -408,9 +404,9 @@ impl Client {
                 let same = self.vouchers.remove(&seq).map_or(node, |_| pending.node);
                 self.node = if outcome == Outcome::Unknown { next } else { same };
                 if outcome == Outcome::Unknown {
-                    self.suspicion.note_failure(pending.node, self.nodes);
+                    self.suspicion.note_failure(pending.op, node, self.nodes);
                 } else if outcome != Outcome::Refused {
-                    self.suspicion = Suspicion::default();
+                    self.suspicion.note_success(pending.op);
                 }
                 match (pending.op, outcome) {
                     (
@@ -454,7 +450,7 @@ pub enum Answered {
     Finished,
     /// The request is over, but the client had already gone on without the answer.
     Belated,
-    /// The request is sent again, to the node that the answer named.
+    /// The request is sent again, to the node that the answer named unless that one keeps failing.
     Again(Pending),
     /// Nothing: the request was over already, or the answer is no help yet.
     Late,

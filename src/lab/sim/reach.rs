@@ -55,6 +55,12 @@ impl<'a> Reach<'a> {
         self.receivers(node).iter().filter(|other| self.is_open(*other, node)).collect()
     }
 
+    /// Those of them whose replies come soon.
+    #[must_use]
+    pub fn prompt_peers(self, node: NodeId) -> NodeSet {
+        self.peers(node).iter().filter(|peer| *peer == node || self.round_trip(node, *peer) < SLOW).collect()
+    }
+
     /// The longest round trip between one of some nodes and its peers, if that is slow.
     #[must_use]
     pub fn slow_round_trip(self, nodes: NodeSet) -> Option<Span> {

@@ -3,7 +3,7 @@
 //! After a timeout, a client asks the next node. If that node is cut off together with the old leader, it redirects the
 //! client back, and the client never finds the new leader.
 
-use crate::model::{NodeId, NodeSet};
+use crate::model::{NodeId, NodeSet, Op};
 use std::collections::BTreeMap;
 
 /// The number of timeouts and unknown outcomes at one node after which a client ignores redirects to it.
@@ -15,6 +15,13 @@ pub(super) struct Suspicion {
     failures: BTreeMap<NodeId, u8>,
     /// The nodes that it asks before it follows a redirect to a suspected node again.
     untried: NodeSet,
+    /// Whether one of the failed requests changes something.
+    has_failed_write: bool,
+}
+
+/// Whether a request changes nothing.
+pub(super) const fn is_read(op: Op) -> bool {
+    matches!(op, Op::Noop | Op::Read { .. } | Op::ReadAt { .. })
 }
 
 impl Suspicion {
@@ -23,13 +30,25 @@ impl Suspicion {
     }
 
     /// Notes a timeout or an unknown outcome at one of a number of nodes.
-    pub(super) fn note_failure(&mut self, node: NodeId, nodes: u8) {
+    pub(super) fn note_failure(&mut self, op: Op, node: NodeId, nodes: u8) {
+        // A change of weights can take many timeouts at a leader that works.
+        if matches!(op, Op::Reweigh { .. }) {
+            return;
+        }
+        self.has_failed_write |= !is_read(op);
         let failures = self.failures.entry(node).or_default();
         *failures = failures.saturating_add(1);
         if self.untried.is_empty() && self.suspects(node) {
             self.untried = NodeSet::full(nodes.into());
         }
         self.untried = self.untried.minus(NodeSet::only(node));
+    }
+
+    /// Forgets the failures. A deposed leader may still serve reads, so a read says nothing about writes.
+    pub(super) fn note_success(&mut self, op: Op) {
+        if !(self.has_failed_write && is_read(op)) {
+            *self = Self::default();
+        }
     }
 
     /// The node to ask after a redirect from one node to another.
@@ -49,11 +68,11 @@ mod tests {
         let (mut suspicion, leader) = (Suspicion::default(), NodeId(1));
         for _ in 0..FAILURES_MAX {
             assert_eq!(suspicion.after_redirect(NodeId(2), leader), leader);
-            suspicion.note_failure(leader, 4);
+            suspicion.note_failure(Op::Noop, leader, 4);
         }
         let asked = [2, 3, 0].map(|from| suspicion.after_redirect(NodeId(from), leader).0);
         assert_eq!(asked, [3, 0, 1]);
-        suspicion.note_failure(leader, 4);
+        suspicion.note_failure(Op::Noop, leader, 4);
         assert_eq!(suspicion.after_redirect(NodeId(2), leader), NodeId(3), "one more failure is enough");
         assert_eq!(suspicion.after_redirect(NodeId(3), NodeId(0)), NodeId(0), "other redirects are followed");
     }

@@ -17,7 +17,7 @@ reasons! {
         /// (a change of {by}).
         Move { round: u32, level: Milli, by: Milli } Step "Xiao, Boyd 2004 (1)",
         /// {me} did not hear from {missing} of its neighbours in round {round}, and its value is now {level}.
-        /// Any one-way loss shifts the mean permanently.
+        /// If such a neighbour did hear from it, the mean shifts permanently.
         MoveWithout { round: u32, missing: u32, level: Milli } Notable "Xiao, Boyd 2004 §1",
         /// {me} did not hear from {missing} of its neighbours in round {round}, and its value is now {level}.
         /// Later messages will make up for the loss.

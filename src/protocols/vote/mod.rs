@@ -247,10 +247,17 @@ impl Protocol for Vote {
     }
 
     fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
-        // If the supporters could pass a motion, the objectors cannot reject it, so only the supporters can end it.
-        let supporters = config.all().minus(config.objectors);
-        let voters = if config.rule.is_quorum(DECIDE, supporters) { supporters } else { config.all() };
-        WritePath { may_vote_no: true, voters, ..WritePath::QUORUM }
+        // A motion stays open until the supporters pass it, or enough objectors rule that out.
+        let (supporters, passes) =
+            (config.all().minus(config.objectors), |yes| config.rule.is_quorum(DECIDE, yes));
+        let is_needed = |node: &NodeId| match config.objectors.contains(*node) {
+            true => !passes(supporters) && passes(supporters.or(NodeSet::only(*node))),
+            false => passes(supporters) && !passes(supporters.minus(NodeSet::only(*node))),
+        };
+        let participants: NodeSet =
+            config.all().iter().filter(is_needed).filter(|_| supporters != config.all()).collect();
+        let voters = if passes(supporters) && participants != supporters { supporters } else { config.all() };
+        WritePath { may_vote_no: true, voters, participants, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -23,6 +23,8 @@ pub(super) struct Account {
     /// The faults that they blame for what decides.
     pub faults: Vec<Fault>,
     pub round: Option<Shown>,
+    /// The node whose timeout they tell.
+    pub timed_out: Option<NodeId>,
     /// The first sentence that is about the original run.
     pub original_from: Option<usize>,
 }
@@ -53,6 +55,7 @@ impl Account {
         if self.round.is_none() && self.faults.is_empty() {
             (self.round, self.faults) = (other.round, other.faults);
         }
+        self.timed_out = self.timed_out.or(other.timed_out);
         self.original_from =
             self.original_from.or(other.original_from.map(|index| self.clauses.len() + index));
         other.clauses.into_iter().map(Some).fold(self, Self::then)
@@ -69,7 +72,15 @@ impl Account {
     /// Adds what a node of the edited run concludes, before what is said about the original.
     pub(super) fn concluding(mut self, clause: Option<Words>) -> Self {
         let before = self.clauses.split_off(self.original_from.unwrap_or(usize::MAX).min(self.clauses.len()));
-        before.into_iter().map(Some).fold(self.then(clause), Self::then)
+        let mut all = self.then(clause);
+        all.original_from = all.original_from.map(|_| all.clauses.len());
+        before.into_iter().map(Some).fold(all, Self::then)
+    }
+
+    /// Whether it names a fault, with its times.
+    pub(super) fn names(&self, fault: &Fault) -> bool {
+        let times = during(Words::default(), fault);
+        self.faults.contains(fault) || self.clauses.iter().any(|clause| clause.en.contains(&times.en))
     }
 
     /// Keeps the first sentences.
@@ -86,8 +97,11 @@ impl Account {
 
     /// Says that it is about the original run.
     pub(super) fn of_original(mut self) -> Self {
-        if let Some(clause) = self.clauses.first_mut() {
-            *clause = words!("in the original run, {clause}", clause = std::mem::take(clause));
+        for (index, clause) in self.clauses.iter_mut().enumerate() {
+            *clause = match index {
+                0 => words!("in the original run, {clause}", clause = std::mem::take(clause)),
+                _ => words!("in that run, {clause}", clause = std::mem::take(clause)),
+            };
             self.original_from = Some(0);
         }
         self
@@ -300,7 +314,7 @@ impl Reading<'_> {
             | FaultKind::Slow { .. }
             | FaultKind::Loss { .. }
             | FaultKind::Jump { .. } => words!(
-                "{node} goes down at {ms} ms, when it has only {votes} of the {needed} replies that it needs for “{title}”",
+                "{node} goes down at {ms} ms, when it has {votes} of the {needed} replies that it needs for “{title}”",
                 node,
                 ms,
                 votes = tally.count.votes,
@@ -352,9 +366,11 @@ impl Reading<'_> {
     /// Says that a round is won although some votes cannot come; `None` if all of them can.
     pub(super) fn margin(&self, round: &Round, gaps: &[(NodeId, Gap<'_>)]) -> Option<Account> {
         let (count, name) = (&round.tally()?.count, self.name(round));
-        let gaps = Vec::from_iter(
-            gaps.iter().filter(|(_, gap)| gap.fault().is_some() || matches!(gap, Gap::Dropped(_))).copied(),
-        );
+        let is_obstacle = |gap: &Gap<'_>| {
+            gap.fault().is_some_and(|fault| fault.from <= self.period(round).1)
+                || matches!(gap, Gap::Dropped(_))
+        };
+        let gaps = Vec::from_iter(gaps.iter().filter(|(_, gap)| is_obstacle(gap)).copied());
         let (obstacles, account) = self.obstacles(round, &gaps)?;
         let left =
             count.total - gaps.iter().map(|(node, _)| count.weight_of(*node)).sum::<u32>().min(count.total);

@@ -1,17 +1,17 @@
 //! Explains the findings of a comparison, the most important first, until one has a cause.
 
-use super::Cause;
 use super::account::Account;
 use super::bar::Shown;
 use super::parting::Pair;
 use super::request::name;
-use super::run::{Reading, Run, as_clause, at_ms, during, nodes};
-use crate::explain::{Comparison, Fact, Focus, Period, Subject, listed};
-use crate::model::{NodeId, OutageCause, Time};
+use super::run::{Reading, Run, as_clause, at_ms};
+use super::{Cause, rules};
+use crate::explain::{Comparison, Focus, Period, Subject};
+use crate::model::{OutageCause, Time};
 use crate::rounds::{Round, RoundResult};
-use crate::scenario::{Scenario, Words, words};
-use crate::sim::{Cluster, Fault, FaultKind};
-use crate::verdict::{Configuration, Request, RunResult, Tenure};
+use crate::scenario::{Scenario, words};
+use crate::sim::{Cluster, Fault};
+use crate::verdict::{Outage, Request, RunResult, Tenure};
 
 /// The sentences of a gain, from which on the original run gets none.
 const SENTENCES_MAX: usize = 3;
@@ -39,7 +39,9 @@ impl Run<'_> {
             Subject::Violation => witness(),
             Subject::Request(request) => self.request(request),
             Subject::Outage(period) => self.outage(period),
-            Subject::Rules(fact) => rules(fact, &self.summary.configuration).map(Account::of),
+            Subject::Rules(fact, effect) => {
+                rules::explain(fact, *effect, &self.summary.configuration).map(Account::of)
+            }
             Subject::Reply(_) | Subject::Result | Subject::Point(_) | Subject::Takeover(_) => None,
         }
     }
@@ -49,8 +51,10 @@ impl Run<'_> {
         let at = focus.at.unwrap_or(self.summary.end);
         match &focus.subject {
             Subject::Reply(request) => self.reply(self.summary.counterpart(request)?, original),
-            Subject::Result => self.result(original),
-            Subject::Point(at) => self.point(*at, focus.is_of_original, original),
+            Subject::Result => self.averaging(original, false).or_else(|| self.result(original)),
+            Subject::Point(at) => {
+                self.averaging(original, true).or_else(|| self.point(*at, focus.is_of_original, original))
+            }
             Subject::Takeover(tenure) => self.takeover(tenure, focus.is_of_original, original),
             Subject::Violation => {
                 let parting = Pair::new(self, original, at).parting(None).unwrap_or_default();
@@ -59,22 +63,37 @@ impl Run<'_> {
                     false => parting.first(1).and(self.alone(&focus.subject)),
                 })
             }
-            subject if focus.is_of_original => self.gain(subject, original, at),
-            Subject::Loss(_) | Subject::Request(_) | Subject::Outage(_) | Subject::Rules(_) => {
-                self.alone(&focus.subject)
+            Subject::Request(request) => {
+                let plain = if focus.is_of_original {
+                    self.gain(&focus.subject, original, at)
+                } else {
+                    self.request(request)
+                };
+                self.other_latency(request, plain, original)
             }
+            subject if focus.is_of_original => self.gain(subject, original, at),
+            Subject::Outage(period) => {
+                let whole = self.summary.outages.iter().find(|outage| outage.covers(period.from));
+                let whole = Period { from: whole.map_or(period.from, Outage::from), ..*period };
+                let before = original.shorter(&whole).and_then(|period| original.outage(&period)?.failure);
+                self.outage_unlike(period, before.as_ref())
+            }
+            Subject::Loss(_) | Subject::Rules(..) => self.alone(&focus.subject),
         }
     }
 
     /// Begins an account with the effect of the `added` faults if it names none of them, because they tell the runs apart.
     pub(super) fn with_added(&self, account: Account, added: &[Fault]) -> Account {
-        let is_named = |fault: &Fault| {
-            let times = during(Words::default(), fault);
-            account.faults.contains(fault)
-                || account.clauses.iter().any(|clause| clause.en.contains(&times.en))
+        if added.iter().any(|fault| account.names(fault)) {
+            return account;
+        }
+        let touched = |fault: &Fault| {
+            let reading = self.read(fault.from, self.summary.end);
+            let failure = reading.closest(fault.from, &|gap| gap.fault() == Some(fault));
+            let failure = failure.filter(|one| !one.round.as_ref().is_some_and(Shown::is_won));
+            failure.filter(|one| one.names(fault)).or_else(|| reading.first_stopped(fault))
         };
-        let own_effect = |fault: &Fault| self.effect_of(fault).filter(|effect| effect.faults.contains(fault));
-        match added.iter().filter(|_| !added.iter().any(is_named)).find_map(own_effect) {
+        match added.iter().find_map(|fault| self.effect_of(fault).or_else(|| touched(fault))) {
             Some(effect) => account.first(2).after(effect.first(1)),
             None => account,
         }
@@ -94,9 +113,7 @@ impl Run<'_> {
                     Some(Account::of(words!("{name} now needs no confirmation", name = reading.name(round))))
                 }
                 Some(_) => {
-                    let margin = reading
-                        .margin(round, &reading.gaps(round))
-                        .filter(|_| round.tally().is_some_and(|tally| tally.result == RoundResult::Won));
+                    let margin = reading.margin(round, &reading.gaps(round)).filter(|_| round.is_won());
                     margin.or_else(|| {
                         Some(self.despite(moved, reading.period(round).1, reading.success(round)?))
                     })
@@ -124,7 +141,14 @@ impl Run<'_> {
             }
             Subject::Outage(period) => {
                 let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
-                let shorter = self.shorter(period).and_then(|period| self.outage(&period));
+                // A leader that is back in time need not be replaced.
+                let is_back = |fault: &&Fault| {
+                    fault.from <= period.from && fault.until.is_some_and(|at| at < period.until)
+                };
+                let returned = moved
+                    .filter(is_back)
+                    .and_then(|_| Pair::new(self, original, period.until).other_leader());
+                let shorter = returned.or_else(|| self.outage(&self.shorter(period)?));
                 shorter.or_else(|| same_round().filter(|_| !is_leaderless)).unwrap_or_else(is_spared)
             }
             Subject::Request(request) => {
@@ -146,7 +170,7 @@ impl Run<'_> {
             | Subject::Result
             | Subject::Point(_)
             | Subject::Takeover(_)
-            | Subject::Rules(_) => Account::default(),
+            | Subject::Rules(..) => Account::default(),
         };
         // What both runs have in common is said once. Of a longer outage, the end is what differs.
         let (mut before, count) = (before, SENTENCES_MAX.saturating_sub(now.clauses.len()));
@@ -192,10 +216,14 @@ impl Run<'_> {
             };
             if own.is_disturbed() { self.request(own) } else { succeeds() }
         };
-        Some(pair.parting(deciding).or_else(earlier)?.first(2).concluding(conclusion))
+        let parting = pair.parting(deciding).or_else(earlier)?;
+        // If an earlier round is what differs, a step that only this run takes connects it with the reply.
+        let is_earlier = parting.round.as_ref().is_some_and(|round| round.began() < request.operation.called);
+        let link = self.own_step(original, at).filter(|_| is_earlier).map(|rule| self.timed_step(rule));
+        Some(parting.first(2 - usize::from(link.is_some())).concluding(link).concluding(conclusion))
     }
 
-    /// Explains another chosen value, another outcome of a transaction, or another mean.
+    /// Explains another chosen value, or another outcome of a transaction.
     fn result(&self, original: &Run<'_>) -> Option<Account> {
         let result = self.summary.result.as_ref();
         let until = if let Some((RunResult::Chosen(_), at)) = result { *at } else { self.summary.end };
@@ -207,45 +235,12 @@ impl Run<'_> {
             matches!(result, Some((RunResult::Chosen(_), _))).then(|| pair.now.fixing_round(until)).flatten();
         let own_rule = || self.own_rule(original, until).map(|rule| self.timed_step(rule));
         let conclusion = deciding.and_then(|round| pair.now.conclusion(round)).or_else(own_rule);
-        if let Some(account) = self.missed_update(original) {
-            return Some(account);
-        }
+
         let disturbed = || self.request(self.summary.requests.iter().find(|one| one.is_disturbed())?);
-        let parting = self.starting_values(original).or_else(|| pair.parting(deciding)).or_else(disturbed);
+        let parting = pair.parting(deciding).or_else(disturbed);
         // The conclusion belongs to this run, so it comes before what is said about the original.
         let parting = parting.or_else(|| Some(Account::of(conclusion.clone()?)))?;
         Some(parting.concluding(conclusion))
-    }
-
-    /// Says that a node crashes in the middle of a round of averaging. Lost messages of later rounds cancel out.
-    fn missed_update(&self, original: &Run<'_>) -> Option<Account> {
-        let Some((RunResult::Mean(..), _)) = self.summary.result else { return None };
-        let fault = self
-            .changed(original, &[])
-            .filter(|fault| matches!(fault.kind, FaultKind::Crash { .. }) && fault.from > Time(0))?;
-        let node =
-            NodeId::all(self.cluster.rule().nodes()).find(|node| self.impairment(fault).stops(*node))?;
-        let reading = self.read(fault.from, fault.from);
-        let round = reading.all.rounds.iter().rfind(|round| round.askers.contains(node))?;
-        let clause = words!(
-            "{fault} comes after {node} has sent its value for “{title}”, but before its own update. Only its neighbours move, and any such one-sided step shifts the mean",
-            fault = self.dated(fault),
-            node,
-            title = reading.title(round)
-        );
-        Some(Account::of(clause).blaming([fault]))
-    }
-
-    /// Says that averaging starts from other values.
-    fn starting_values(&self, original: &Run<'_>) -> Option<Account> {
-        let [now, before] = [self, original].map(|run| run.cluster.rule().weights());
-        let sum = |weights: &[u8]| weights.iter().copied().map(u32::from).sum::<u32>();
-        (matches!(self.summary.result, Some((RunResult::Mean(..), _))) && now != before).then(|| {
-            Account::of(words!(
-                "the nodes converge to the mean of their {count} starting values, whose sum is now {sum} instead of {before}",
-                count = now.len(), sum = sum(now), before = sum(before)
-            ))
-        })
     }
 
     /// Explains a point of the protocol that only one run reaches.
@@ -321,49 +316,8 @@ impl Run<'_> {
 impl Reading<'_> {
     /// The round that fixes the value which is chosen at a time: the one with which the winning proposer prepares.
     fn fixing_round(&self, chosen: Time) -> Option<&Round> {
-        let is_won = |round: &&Round| round.tally().is_some_and(|tally| tally.result == RoundResult::Won);
+        let is_won = |round: &&Round| round.is_won();
         let accept = self.all.rounds.iter().filter(is_won).rfind(|round| self.period(round).0 < chosen)?;
         self.ending_in(self.run.cluster.trace().event_of(accept.start)).or(Some(accept))
-    }
-}
-
-/// Says why the quorum rules have a property.
-fn rules(fact: &Fact, rules: &Configuration) -> Option<Words> {
-    if let Fact::LoneForker(Some(node)) = fact {
-        Some(words!(
-            "two quorums may have only {node} in common, and it could cast conflicting votes",
-            node = *node
-        ))
-    } else if let (Fact::DisjointQuorums(_), Some(gap)) = (fact, rules.gap()) {
-        let [one, other] = gap.quorums.map(|quorum| Words::each(|lang| listed(quorum, lang)));
-        Some(words!(
-            "the quorums ({one}) and ({other}) do not overlap, so {harm}",
-            one,
-            other,
-            harm = gap.why
-        ))
-    } else if let (Fact::SmallestQuorum(_), Some((quorum, votes, needed))) = (fact, rules.heaviest_quorum()) {
-        Some(words!(
-            "{nodes} can form a quorum alone, with {votes} votes ({needed} needed)",
-            needed,
-            nodes = nodes(quorum),
-            votes
-        ))
-    } else if let (Fact::ByzantineWeightTolerated(weight), Some((needed, total))) = (fact, rules.threshold())
-    {
-        Some(words!(
-            "a quorum needs {needed} of {total} votes, so any two share at least {shared}, and one of those must be honest",
-            needed,
-            total,
-            shared = weight + 1
-        ))
-    } else {
-        let (lost, left, needed) = rules.fatal_crashes().filter(|(lost, ..)| !lost.is_empty())?;
-        Some(words!(
-            "a quorum needs {needed} votes, but losing {nodes} would leave {left}",
-            needed,
-            nodes = nodes(lost),
-            left
-        ))
     }
 }

@@ -13,6 +13,7 @@ use crate::sim::Fault;
 impl Run<'_> {
     /// The outage that a fault causes, or else the round or the request that it interrupts.
     pub(super) fn effect_of(&self, fault: &Fault) -> Option<Account> {
+        let is_own = |account: &Account| account.faults.contains(fault);
         let outage = || {
             let periods = self
                 .summary
@@ -30,7 +31,12 @@ impl Run<'_> {
                 reading.counter(round).and_then(|node| self.stop_of(node, reading.period(round)))
                     == Some(fault)
             };
-            reading.all.rounds.iter().filter(is_stopped).find_map(|round| reading.failure(round))
+            reading
+                .all
+                .rounds
+                .iter()
+                .filter(is_stopped)
+                .find_map(|round| reading.failure(round).filter(is_own))
         };
         let request = || {
             let mut waiting =
@@ -39,7 +45,7 @@ impl Run<'_> {
                 self.impairment(fault).stops(one.operation.node)
                     && fault.until.is_none_or(|until| one.operation.called < until)
             })?;
-            self.request(first).filter(|account| account.faults.contains(fault))
+            self.request(first).filter(is_own).or_else(|| self.stop_during(first).filter(is_own))
         };
         outage().or_else(round).or_else(request)
     }
@@ -67,11 +73,20 @@ impl Run<'_> {
             .rfind(|leader| leader.from.0 <= fault.from)
             .filter(|_| self.summary.shards.len() == 1);
         let stops = |node: NodeId| self.impairment(fault).stops(node);
+        let is_redundant = self
+            .cluster
+            .plan()
+            .faults
+            .iter()
+            .any(|other| other != fault && other.kind == fault.kind && other.lasts_at(fault.from));
         let is_follower = self.cluster.rule().voters().iter().any(stops)
             && leader.is_some_and(|leader| !stops(leader.node));
         match last {
             _ if fault.from >= self.summary.end => {
                 words!("{fault} begins after the run has ended", fault = self.dated(fault))
+            }
+            _ if is_redundant => {
+                words!("{fault} begins while the same fault is already in effect", fault = self.dated(fault))
             }
             Some(last) if last <= fault.from => {
                 words!(
@@ -133,7 +148,7 @@ impl Run<'_> {
 
     /// What another setting changes, if not the outcome.
     pub(super) fn harmless_setting(&self, original: &Run<'_>) -> Option<Account> {
-        let Some(_) = self.cluster.trace().parts_from(original.cluster.trace()) else {
+        let Some(parts_at) = self.cluster.trace().parts_from(original.cluster.trace()) else {
             return Some(Account::of(words!(
                 "no step of this run depends on the change: both runs are identical"
             )));
@@ -142,19 +157,26 @@ impl Run<'_> {
         let before = || {
             Some(Account::of(original.timed_step(original.own_rule(self, self.summary.end)?)).of_original())
         };
-        let outage = || self.outage(&Period::all(self.summary.longest_outages(1).first()?).last()?);
-        now.or_else(before).or_else(outage)
+        let step = || Some(self.account_of(self.other_step(original, Time(0))?, original));
+        let unnoticed = || {
+            Account::of(words!(
+                "the runs differ from {ms} ms on, but only in routine messages and timers",
+                ms = at_ms(parts_at)
+            ))
+        };
+        Some(now.or_else(before).or_else(step).unwrap_or_else(unnoticed))
     }
 }
 
 impl Reading<'_> {
     /// Tells the first message that a fault stops, and when the next of its kind arrives.
-    fn first_stopped(&self, fault: &Fault) -> Option<Account> {
+    pub(super) fn first_stopped(&self, fault: &Fault) -> Option<Account> {
         let (run, messages) = (self.run, &self.all.messages);
         let stopped = |one| Some((one, run.loss_of(one, false).filter(|gap| gap.fault() == Some(fault))?));
         let (message, gap) = messages.iter().find_map(stopped)?;
         let is_copy = |other: &&Message| {
-            (other.to, other.fact.code) == (message.to, message.fact.code) && other.sent > message.sent
+            (other.from, other.to, other.fact.code) == (message.from, message.to, message.fact.code)
+                && other.sent > message.sent
         };
         let next = messages.iter().filter(is_copy).find(|other| other.loss(run.cluster.trace()).is_none());
         let again = next
@@ -164,7 +186,7 @@ impl Reading<'_> {
     }
 
     /// Explains the round from a time on in which gaps of some kind leave the smallest margin.
-    fn closest(&self, from: Time, is_wanted: &dyn Fn(&Gap<'_>) -> bool) -> Option<Account> {
+    pub(super) fn closest(&self, from: Time, is_wanted: &dyn Fn(&Gap<'_>) -> bool) -> Option<Account> {
         let tallied =
             self.all.rounds.iter().filter(|round| round.tally().is_some() && self.period(round).1 >= from);
         let touched = tallied

@@ -4,7 +4,7 @@
 use super::Cause;
 use super::account::Account;
 use super::run::Run;
-use crate::explain::{Comparison, Luck, Subject};
+use crate::explain::{Comparison, Focus, Luck, Subject};
 use crate::model::listed_with_and;
 use crate::model::sliced::{Sliced, pause};
 use crate::scenario::{Deviation, Parameter, Scenario, Words, words};
@@ -74,7 +74,7 @@ impl Edit {
         if scenario.weights.len() == self.original.weights.len() {
             Deviation::all(&self.original, scenario)
         } else {
-            Vec::new()
+            vec![Deviation::Nodes]
         }
     }
 
@@ -126,7 +126,8 @@ impl Edit {
             account = account.after(harmless.unwrap_or_default());
         } else if relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_))) {
             account = edited.with_setting(account, &original);
-        } else {
+        }
+        if !self.comparison.is_same() {
             account = edited.with_added(account, &added);
         }
         if self.comparison.is_about_luck() {
@@ -135,11 +136,7 @@ impl Edit {
             );
             account = Account::of(chance).and(Some(account.first(2)));
         }
-        // What the rules tolerate takes one short sentence, so it is explained beside another finding.
-        let mut others =
-            self.comparison.focuses.iter().skip(1).filter(|_| matches!(account.clauses.len(), 1 | 2));
-        let rules = others.find(|focus| matches!(focus.subject, Subject::Rules(_)));
-        account = account.concluding(rules.and_then(|focus| edited.finding(focus, &original)?.clauses.pop()));
+        account = self.with_second(account, &edited, &original);
         if relevant.len() < self.edits(&self.edited).len() && !self.comparison.is_about_luck() {
             let names = Vec::from_iter(relevant.iter().map(|edit| self.name(*edit, reduced, &edited)));
             let edits = Words::each(|lang| {
@@ -149,6 +146,25 @@ impl Edit {
         }
         let is_of_original = account.round.as_ref().is_some_and(|round| round.is_of_original);
         Cause::of(account, Some(if is_of_original { &edited } else { &original }))
+    }
+
+    /// Adds a sentence on the other half of the headline to a short account of the first.
+    fn with_second(&self, account: Account, edited: &Run<'_>, original: &Run<'_>) -> Account {
+        // What the rules tolerate takes only a short sentence, and a stuck cluster deserves one.
+        let fits = |focus: &&Focus| match account.clauses.len() {
+            2 => {
+                matches!(focus.subject, Subject::Rules(..))
+                    || edited.summary.is_stuck() && !original.summary.is_stuck()
+            }
+            count => count == 1,
+        };
+        let is_news = |second: &Account| {
+            second.original_from != Some(0)
+                && !second.faults.iter().any(|fault| account.faults.contains(fault))
+        };
+        let focus = self.comparison.second_focus().filter(fits);
+        let second = focus.and_then(|focus| edited.finding(focus, original)).filter(is_news);
+        account.concluding(second.and_then(|second| second.clauses.into_iter().next()))
     }
 
     /// Says why the edits make no difference, apart from those of faults whose effect is `known`.

@@ -1,9 +1,10 @@
 //! Explains a lost write by the pair of rounds that should have shared a node: its replication, and the change of leader.
 
 use super::account::Account;
+use super::parting::Pair;
 use super::request::name;
 use super::run::{Reading, Run, at_ms, nodes};
-use crate::model::{Manner, NodeId, NodeSet, Time};
+use crate::model::{ArgKind, Fact, Manner, NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Message, Part, Round, RoundResult};
 use crate::scenario::{Words, words};
 use crate::sim::{Fault, FaultKind, Kind};
@@ -143,7 +144,7 @@ impl<'a> Run<'a> {
             copies.round.and_then(Round::tally).filter(|tally| tally.result == RoundResult::Abandoned);
         account = account.then(
             given_up
-                .and_then(|tally| self.last_notable(self.cluster.trace().event_of(tally.end?)))
+                .and_then(|tally| self.giving_up(self.cluster.trace().event_of(tally.end?)))
                 .map(|rule| self.step(rule)),
         );
         if let Some(crash) =
@@ -178,6 +179,18 @@ impl<'a> Run<'a> {
         Some(account.blaming(fault).then(Some(clause)).then(self.electorate(successor, holders)))
     }
 
+    /// The notable rule of an event that is not about one value, as the acknowledgements that follow from it are.
+    fn giving_up(&self, event: u32) -> Option<usize> {
+        let (trace, spec) = (self.cluster.trace(), self.cluster.spec());
+        let is_general = |rule: Fact| {
+            spec.rules[usize::from(rule.code)].args.iter().all(|(_, kind)| *kind != ArgKind::Value)
+        };
+        let mut records = trace.records_until(event.checked_sub(1)?)..trace.records_until(event);
+        records.rfind(|index| {
+            self.record(*index).rule().is_some_and(is_general) && self.notice(*index) == Notice::Notable
+        })
+    }
+
     /// Says that a leader is elected by nodes of which none has the write.
     fn electorate(&self, leader: Tenure, holders: NodeSet) -> Option<Words> {
         let reading = self.read_around(leader.from.0);
@@ -190,6 +203,43 @@ impl<'a> Run<'a> {
                 voters = nodes(count.yes)
             )
         })
+    }
+
+    /// Why the node that acknowledges a write stays in charge with it. In the `original`, the `old` successor takes over
+    /// without it, because of the `blamed` faults.
+    fn no_takeover(&self, write: &Request, old: Tenure, blamed: &[Fault], original: &Run<'_>) -> Account {
+        let (source, request) = (write.operation.returned.map_or(old.node, |(_, node, _)| node), name(write));
+        let (moved, kept) = (self.moved(blamed), self.kept(blamed));
+        let is_back =
+            self.summary.leaders.iter().any(|own| own.node == source && own.from.0 > write.operation.called);
+        if let Some(crash) = moved.or(kept).filter(|_| old.node == source && is_back) {
+            let crash = self.dated(crash);
+            return Account::of(words!(
+                "{request} is on {source}’s disk before {crash}, so {source} restarts with it",
+                request,
+                source,
+                crash
+            ));
+        }
+        if let Some(fault) = moved.filter(|fault| old.node != source && fault.until.is_some()) {
+            let clause = words!(
+                "{fault} ends before another node takes over, so {source} stays in charge and keeps {request}",
+                fault = self.dated(fault),
+                source,
+                request
+            );
+            return Account::of(clause).blaming([fault]);
+        }
+        let stop = self.stop_of(old.node, (old.from.0, old.from.0));
+        let why = stop.map(|fault| Account::of(self.state(fault)).blaming([fault]));
+        let why = why.or_else(|| Pair::new(self, original, old.from.0).other_results());
+        let clause = words!(
+            "{node} no longer takes over at {ms} ms without {request}, so nothing replaces that write",
+            node = old.node,
+            ms = at_ms(old.from.0),
+            request
+        );
+        why.unwrap_or_default().first(1).then(Some(clause))
     }
 
     /// Why a write that the `original` loses is not lost in this run.
@@ -219,15 +269,7 @@ impl<'a> Run<'a> {
             .iter()
             .find(|leader| leader.from.0 > write.operation.called && leader.node != source)
         else {
-            let fault =
-                fault.or(self.kept(&blamed)).filter(|fault| old.node != source && fault.until.is_some())?;
-            let clause = words!(
-                "{fault} ends before another node takes over, so {source} stays in charge and keeps {request}",
-                fault = self.dated(fault),
-                source,
-                request
-            );
-            return Some(Account::of(clause).blaming([fault]));
+            return Some(self.no_takeover(write, old, &blamed, original));
         };
         let (node, taken_over) = (next.node, at_ms(next.from.0));
         let arrival = copies
@@ -235,7 +277,8 @@ impl<'a> Run<'a> {
             .iter()
             .find(|(own, _)| *own == node)
             .map(|(_, at)| *at)
-            .or_else(|| reading.catch_up(&copies, node))?;
+            .or_else(|| reading.catch_up(&copies, node))
+            .filter(|at| *at <= next.from.0)?;
         let event = words!("{request} reaches {node} at {ms} ms", request, node, ms = at_ms(arrival));
         let account =
             Account { round: copies.round.and_then(|round| reading.shown(round)), ..Account::of(event) };

@@ -10,6 +10,7 @@
 //! | what became of each vote of a round | `votes` |
 //! | a round in words, and as a votes bar | `account`, `bar` |
 //! | an outage; a request; a lost write | `outage`; `request`; `loss` |
+//! | what the quorum rules tolerate; averaging, which has no votes | `rules`; `averaging` |
 //! | the round or message in which two runs part; the step | `parting`; `steps` |
 //! | the explanation of an edit; of an edit without an effect | `edit`; `harmless` |
 //! | reruns with other seeds, and without each edit | `inquiry` |
@@ -17,6 +18,7 @@
 crate::model::translations!(crate::cause);
 
 mod account;
+mod averaging;
 mod bar;
 mod edit;
 mod harmless;
@@ -25,6 +27,7 @@ mod loss;
 mod outage;
 mod parting;
 mod request;
+mod rules;
 mod run;
 mod steps;
 mod votes;

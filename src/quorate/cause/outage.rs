@@ -23,14 +23,17 @@ const FAULTS_MAX: (usize, usize) = (16, 3);
 impl<'a> Run<'a> {
     /// Explains a period of an outage.
     pub(super) fn outage(&self, period: &Period) -> Option<Account> {
-        if period.until == self.summary.end
-            && period.until - period.from <= Span(1)
-            && let Some(account) = self.continued()
-        {
-            return Some(account);
-        }
+        self.outage_unlike(period, None)
+    }
+
+    /// The same. A failure that is `known` from another run gives way to a round that a fault only delays.
+    pub(super) fn outage_unlike(&self, period: &Period, known: Option<&Words>) -> Option<Account> {
         let is_own = |outage: &&Outage| outage.shard == period.shard && outage.covers(period.from);
         let outage = self.summary.outages.iter().find(is_own)?;
+        if outage.is_imminent() {
+            return self.continued().or_else(|| self.missed_deadline(period));
+        }
+        let period = &self.lasting_part(period);
         let (origin, mut faults) = self.faults_behind(outage, period);
         let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
         // An election that follows another period only comes that late because of it.
@@ -53,7 +56,15 @@ impl<'a> Run<'a> {
             let acts = |fault: &&Fault| is_named(fault) || began >= Some(fault.from);
             is_open_question || faults.iter().any(is_named) && faults.iter().all(acts)
         };
+        let delayed = || {
+            self.read(main.from, period.until)
+                .longest((main.from, period.until))
+                .filter(|slow| !slow.faults.is_empty())
+        };
         let failure = refused.or_else(|| reading.failure_in(main, &fits));
+        let is_known =
+            known.is_some() && failure.as_ref().and_then(|failure| failure.clauses.first()) == known;
+        let failure = is_known.then(delayed).flatten().or(failure);
         let is_told = |fault: &&Fault| failure.as_ref().is_some_and(|failure| failure.faults.contains(fault));
         // A failing election does not say what has become of the leader.
         let is_election = |failure: &Account| {
@@ -68,13 +79,37 @@ impl<'a> Run<'a> {
             .or_else(|| stays_leaderless.then(|| Account::of(words!("no other node takes over"))));
         let count = if lack.is_some() || ending.is_some() { 1 } else { 2 };
         let reason = failure.as_ref().and_then(|failure| failure.clauses.first().cloned());
-        let lack = lack.unwrap_or_default();
+        let has_fault = lack.iter().chain(&failure).any(|account| !account.faults.is_empty());
+        let lack = if has_fault { lack } else { self.slow_links(main).or(lack) }.unwrap_or_default();
         let blamed = lack.faults.clone();
         let account = failure.unwrap_or_default().first(count).then(self.doubt(period)).and(ending);
         let account = account.after(Account { faults: Vec::new(), ..lack }).blaming(&blamed);
         Some(Account { failure: reason, ..account })
             .filter(|account| !account.clauses.is_empty())
             .or_else(|| self.missed_deadline(period))
+    }
+
+    /// A period that lasts to the end, from the last repair on, if it began with a fault that has ended since.
+    fn lasting_part(&self, period: &Period) -> Period {
+        let repairs = self.faults_at_start(period).into_iter().filter_map(|fault| fault.until);
+        let lasts = |at: &Time| *at < period.until && period.until == self.summary.end;
+        let later = repairs.filter(lasts).max().map(|from| Period { from, ..*period });
+        later.filter(|later| !self.faults_at_start(later).is_empty()).unwrap_or(*period)
+    }
+
+    /// Says that a fault makes the links too slow for a quorum in a period without a leader.
+    fn slow_links(&self, period: &Period) -> Option<Account> {
+        let state = Connectivity::at(self.cluster, true, period.from);
+        let cause = state
+            .hindrance(&self.summary.shards)
+            .filter(|cause| matches!(cause, OutageCause::SlowLinks(_)))?;
+        let mut faults = self.cluster.plan().faults.iter().enumerate();
+        let (_, fault) = faults.find(|(index, fault)| {
+            fault.lasts_at(period.from)
+                && state.clone().without(*index).hindrance(&self.summary.shards).is_none()
+        })?;
+        let cause = Words::each(|lang| explain::cause(cause, lang));
+        Some(Account::of(words!("{states}, so {cause}", states = self.state(fault), cause)).blaming([fault]))
     }
 
     /// Explains the outage in which the run ends if it continues without new faults.
@@ -93,6 +128,8 @@ impl<'a> Run<'a> {
         while cluster.advance(CONTINUED_MAX / 16) == Progress::Running
             && cluster.trace().events() < CONTINUED_MAX
         {}
+        // While another run is being computed, the scenario is not that of this one.
+        cluster.trace().parts_from(self.cluster.trace()).is_none_or(|at| at >= end).then_some(())?;
         let run = Run::with_summary(&longer, &*cluster, Arc::new(RunSummary::observed(&*cluster)));
         let mut account =
             run.outage(&Period::last(&run.summary).filter(|period| period.until - period.from > Span(1))?)?;
@@ -104,7 +141,8 @@ impl<'a> Run<'a> {
     /// The faults behind a period of an outage, by the model of reach. If the nodes have adapted to them by then, they are
     /// those of an earlier period, which is returned with them.
     pub(super) fn faults_behind(&self, outage: &Outage, period: &Period) -> (Period, Vec<&'a Fault>) {
-        let earlier = Vec::from_iter(Period::all(outage).take_while(|own| own.from <= period.from));
+        let earlier =
+            Vec::from_iter(Period::all(outage).take_while(|own| own.until <= period.from).chain([*period]));
         let still_lasts = |fault: &&Fault| fault.until.is_none_or(|until| until >= period.from);
         let with_faults =
             |own: Period| (own, Vec::from_iter(self.faults_at_start(&own).into_iter().filter(still_lasts)));
@@ -126,8 +164,14 @@ impl<'a> Run<'a> {
             .take(FAULTS_MAX.0);
         let mut effects =
             Vec::from_iter(lasting.map(|(index, fault)| (fault, lack(&state.clone().without(index)))));
-        let has_decisive = effects.iter().any(|(_, without)| without.is_none());
-        effects.retain(|(_, without)| *without != cause && (without.is_none() || !has_decisive));
+        // Nodes that have a quorum can replace a leader or a coordinator.
+        let lacks_quorum = matches!(cause, Some(OutageCause::NoQuorum(_)));
+        let is_decisive = |without: &Option<OutageCause>| {
+            *without != cause
+                && without.is_none_or(|own| lacks_quorum && !matches!(own, OutageCause::NoQuorum(_)))
+        };
+        let has_decisive = effects.iter().any(|(_, without)| is_decisive(without));
+        effects.retain(|(_, without)| if has_decisive { is_decisive(without) } else { *without != cause });
         effects.into_iter().map(|(fault, _)| fault).take(FAULTS_MAX.1).collect()
     }
 
@@ -211,7 +255,8 @@ impl<'a> Run<'a> {
                 ),
                 None => self.timed_step(self.rule_in(event)?),
             };
-            return Some(Account { round: reading.shown(election), ..Account::of(clause) });
+            let timed_out = timeout.map(|_| node);
+            return Some(Account { round: reading.shown(election), timed_out, ..Account::of(clause) });
         }
         Some(Account::of(self.timed_step(self.decision_behind(event)?)))
     }

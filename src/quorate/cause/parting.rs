@@ -3,10 +3,10 @@
 use super::account::{Account, weighted};
 use super::run::{Reading, Run, at_ms, nodes};
 use super::votes::Gap;
-use crate::model::{NodeSet, Notice, Time};
-use crate::rounds::{Message, Part, Round, RoundResult};
+use crate::model::{ArgKind, NodeSet, Notice, Time};
+use crate::rounds::{Message, Part, Round};
 use crate::scenario::words;
-use crate::sim::Fault;
+use crate::sim::{Fault, Kind};
 
 /// The same part of the edited run and of its original.
 pub(super) struct Pair<'a> {
@@ -14,10 +14,6 @@ pub(super) struct Pair<'a> {
     pub before: Reading<'a>,
     /// The time of the finding. Later rounds cannot have caused it.
     until: Time,
-}
-
-fn is_won(round: &Round) -> bool {
-    round.tally().is_some_and(|tally| tally.result == RoundResult::Won)
 }
 
 impl<'a> Pair<'a> {
@@ -59,23 +55,30 @@ impl<'a> Pair<'a> {
             })
         };
         of_deciding()
-            .or_else(|| self.rounds().find_map(|(now, before)| self.other_result(now, before)))
+            .or_else(|| self.other_results())
             .or_else(|| self.other_request())
             .or_else(|| self.other_leader())
             .or_else(|| self.other_message(false))
-            .or_else(|| self.rounds().rev().find_map(|(now, before)| self.other_voters(now, before)))
+            .or_else(|| {
+                let mut ended = self.rounds().rev().filter(|(now, _)| self.now.period(now).1 <= self.until);
+                ended.find_map(|(now, before)| self.other_voters(now, before))
+            })
             .or_else(|| self.other_message(true))
             .or_else(|| deciding.and_then(|(now, before)| self.counted(now, before)))
             .or_else(|| {
-                Some(Account::of(
-                    self.now.run.timed_step(self.now.run.own_rule(self.before.run, self.until)?),
-                ))
+                let rule = self.now.run.own_rule(self.before.run, self.until)?;
+                Some(Account::of(self.now.run.timed_step(rule)))
             })
+    }
+
+    /// Explains the first round that ends otherwise.
+    pub(super) fn other_results(&self) -> Option<Account> {
+        self.rounds().find_map(|(now, before)| self.other_result(now, before))
     }
 
     /// Explains a round that only one of the runs wins.
     fn other_result(&self, now: &Round, before: &Round) -> Option<Account> {
-        match (is_won(now), is_won(before)) {
+        match (now.is_won(), before.is_won()) {
             (false, true) => self.now.failure(now),
             (true, false) => {
                 let (run, failure) = (self.now.run, self.before.failure(before)?.first(1));
@@ -83,8 +86,39 @@ impl<'a> Pair<'a> {
                     run.despite(run.moved(&failure.faults), self.now.period(now).1, self.now.success(now)?);
                 Some(success.and(Some(failure.of_original())))
             }
-            (true, true) | (false, false) => None,
+            (false, false) => self.other_receiver(now, before),
+            (true, true) => None,
         }
+    }
+
+    /// Says that a round which fails in both runs now reaches a node with its entry, which the next leader can find there.
+    fn other_receiver(&self, now: &Round, before: &Round) -> Option<Account> {
+        let arrives = |run: &Run<'_>, one: &Message| {
+            one.part == Part::Request && one.end.is_some() && one.loss(run.cluster.trace()).is_none()
+        };
+        let (run, original) = (self.now.run, self.before.run);
+        let has_value = |one: &Message| {
+            run.cluster.spec().messages[usize::from(one.fact.code)]
+                .args
+                .iter()
+                .any(|(_, kind)| *kind == ArgKind::Value)
+        };
+        let reached: NodeSet =
+            self.before.messages(before).filter(|one| arrives(original, one)).map(|one| one.to).collect();
+        let message = self
+            .now
+            .messages(now)
+            .find(|one| has_value(one) && arrives(run, one) && !reached.contains(one.to))?;
+        let fault = run.changed(original, &[]);
+        Some(Account { round: self.now.shown(now), ..self.arrival(message, fault)? })
+    }
+
+    /// Says that a message of the edited run arrives, in relation to a fault that used to stop it.
+    fn arrival(&self, message: &Message, fault: Option<&Fault>) -> Option<Account> {
+        let (run, at) = (self.now.run, self.now.run.time(message.end?));
+        let clause =
+            words!("{message} arrives at {ms} ms", message = self.now.message(message), ms = at_ms(at));
+        Some(run.despite(fault, at, Account::of(clause)))
     }
 
     /// Explains the first request that finds its node down in only one of the runs.
@@ -130,7 +164,19 @@ impl<'a> Pair<'a> {
         };
         let election = self.now.ending_in(now.from.1);
         let account = Account { round: election.and_then(|round| self.now.shown(round)), ..account };
-        Some(account.then(run.rule_in(now.from.1).map(|rule| run.step(rule))))
+        // Without a fault at either node, and with the same weights, it is a race of timers.
+        let trace = run.cluster.trace();
+        let start = &trace.event(election.map_or(now.from.1, |round| trace.event_of(round.start)))[0];
+        let is_race =
+            fault.is_none() && start.kind == Kind::Timer && run.scenario.weights == original.scenario.weights;
+        let race = is_race.then(|| {
+            words!(
+                "the timeouts are random, and that of {node} now expires first, at {ms} ms",
+                node = now.node,
+                ms = at_ms(start.at())
+            )
+        });
+        Some(account.then(race.or_else(|| Some(run.step(run.rule_in(now.from.1)?)))))
     }
 
     /// Explains a round that counts other voters, because a fault keeps one out or because the weights differ.
@@ -173,7 +219,7 @@ impl<'a> Pair<'a> {
             voters = weighted(&tally.count),
             others = nodes(old.count.yes)
         );
-        (is_won(now) && tally.count.yes != old.count.yes)
+        (now.is_won() && tally.count.yes != old.count.yes)
             .then(|| Account { round: self.now.shown(now), ..Account::of(clause) })
     }
 
@@ -207,16 +253,7 @@ impl<'a> Pair<'a> {
             }
             (_, other) => {
                 let (_, account, twin) = other?;
-                let arrival = run.time(twin.end?);
-                let clause = words!(
-                    "{message} arrives at {ms} ms",
-                    message = self.now.message(&twin),
-                    ms = at_ms(arrival)
-                );
-                Some(
-                    run.despite(run.moved(&account.faults), arrival, Account::of(clause))
-                        .and(Some(account.of_original())),
-                )
+                Some(self.arrival(&twin, run.moved(&account.faults))?.and(Some(account.of_original())))
             }
         }
     }
@@ -239,14 +276,14 @@ impl<'a> Pair<'a> {
         let fault = [now.from, now.to].into_iter().filter_map(|node| run.stop_of(node, period)).find(is_new);
         let fault =
             fault.or(run.delay_of(now.from, now.to, run.time(now.sent))).filter(|_| times[0] != times[1])?;
-        let clause = words!(
-            "now {state}, so {message} arrives at {ms} ms instead of {before} ms",
-            state = run.state(fault),
-            message = self.now.message(now),
-            ms = at_ms(times[0]),
-            before = at_ms(times[1])
-        );
-        Some(Account::of(clause).blaming([fault]).then(run.rule_beside(now.end?).map(|rule| run.step(rule))))
+        let (message, ms, before) = (self.now.message(now), at_ms(times[0]), at_ms(times[1]));
+        let arrival =
+            Account::of(words!("{message} arrives at {ms} ms instead of {before} ms", message, ms, before));
+        let step = run.rule_beside(now.end?).map(|rule| run.step(rule));
+        Some(match run.effect_of(fault).filter(|_| times[0] > times[1]) {
+            Some(effect) => effect.first(1).and(Some(arrival)),
+            None => run.despite(Some(fault), times[0], arrival).then(step),
+        })
     }
 }
 

@@ -6,7 +6,7 @@ use crate::explain::{self, Period, ms};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Words, words};
-use crate::sim::{Detail, Kind, Record, Sieve};
+use crate::sim::{Detail, Fault, Kind, Record, Sieve};
 use crate::verdict::{Request, RequestOutcome};
 
 /// The most rounds during a request that are examined.
@@ -25,7 +25,11 @@ impl Run<'_> {
 
     /// The nodes to which a request is sent while it waits, each with the time.
     fn attempts(&self, request: &Request) -> Vec<(NodeId, Time)> {
-        let (trace, (from, until)) = (self.cluster.trace(), self.wait(request));
+        self.attempts_until(request, self.wait(request).1)
+    }
+
+    fn attempts_until(&self, request: &Request, until: Time) -> Vec<(NodeId, Time)> {
+        let (trace, from) = (self.cluster.trace(), request.operation.called);
         let start = trace.records().partition_point(|record| record.at() < from);
         let calls = trace
             .select(start..trace.after(until), &[Kind::Call], &[])
@@ -56,15 +60,66 @@ impl Run<'_> {
         let is_own =
             |round: &Round| !round.askers.and(servers).is_empty() && self.time(round.start) >= wait.0;
         let is_disturbed = request.is_disturbed() || request.ended().is_none();
+        // A client that is never answered does not retry either, so its node has lost the request.
+        let is_dropped = |_: &Account| request.ended().is_none() && request.timed_out.is_none();
         self.undelivered(request)
+            .or_else(|| self.stop_during(request).filter(is_dropped))
             .or_else(|| reading.first_failure(wait, &is_own).filter(|_| is_disturbed))
             .or_else(|| self.refusal(request, &reading))
             .or_else(|| self.outage_during(request))
+            .or_else(|| self.late_start(request))
             .or_else(|| self.stop_during(request))
             .or_else(|| self.stopped_holder(request))
             .or_else(|| reading.first_failure(wait, &|_| true))
             .or_else(|| reading.longest(wait))
-            .or_else(|| Some(Account::of(self.timed_step(self.last_step(request)?))))
+    }
+
+    /// Says why there is no leader yet when a request is sent.
+    fn late_start(&self, request: &Request) -> Option<Account> {
+        let first = self.summary.leaders.first().filter(|first| first.from.0 > request.operation.called)?;
+        let clause = words!(
+            "{request} has to wait for the first leader, which takes over at {ms} ms",
+            request = name(request),
+            ms = at_ms(first.from.0)
+        );
+        let failure = self.read(Time(0), first.from.0).first_failure((Time(0), first.from.0), &|_| true)?;
+        Some(failure.first(1).then(Some(clause)))
+    }
+
+    /// Explains why a request that succeeds in both runs takes another time, unless its `plain` account does that.
+    pub(super) fn other_latency(
+        &self,
+        request: &Request,
+        plain: Option<Account>,
+        original: &Run<'_>,
+    ) -> Option<Account> {
+        let both = self.summary.counterpart(request).zip(original.summary.counterpart(request));
+        let Some((own, old)) =
+            both.filter(|(own, old)| own.succeeded().is_some() && old.succeeded().is_some())
+        else {
+            return plain;
+        };
+        let [now, before] = [(self, own), (original, old)]
+            .map(|(run, one)| run.request(one).map(|account| account.first(1).clauses));
+        if now != before {
+            return plain;
+        }
+        // The request meets the same obstacle in both runs, so the difference is in how it gets past it.
+        let period = (own.operation.called, own.succeeded()?);
+        let is_new_stop = |(node, at): &(NodeId, Time)| original.stop_of(*node, (*at, *at)).is_none();
+        let stopped =
+            self.attempts_until(own, period.1).into_iter().filter(is_new_stop).find_map(|(node, at)| {
+                let fault = self.stop_of(node, (at, at))?;
+                Some(Account::of(self.sent_in_vain(own, (node, at), fault)).blaming([fault]))
+            });
+        let step =
+            || Some(self.account_of(self.moved_step(original, own.operation.returned?.1, period)?, original));
+        stopped.or_else(step).or(plain)
+    }
+
+    fn sent_in_vain(&self, request: &Request, (node, at): (NodeId, Time), fault: &Fault) -> Words {
+        let (request, state) = (name(request), self.state(fault));
+        words!("{request} is sent to {node} at {ms} ms, but {state}", request, node, ms = at_ms(at), state)
     }
 
     /// Says that the node which is asked cannot receive the request.
@@ -76,34 +131,21 @@ impl Run<'_> {
         let fault = self.stop_of(node, arrival).or_else(|| self.cut_of(home?, node, arrival))?;
         let is_lost =
             request.is_undelivered || fault.until.is_none_or(|until| Some(until) > request.timed_out);
-        let clause = words!(
-            "{request} is sent to {node} at {ms} ms, but {state}",
-            request = name(request),
-            node,
-            ms = at_ms(at),
-            state = self.state(fault)
-        );
-        is_lost.then(|| Account::of(clause).blaming([fault]))
+        is_lost.then(|| Account::of(self.sent_in_vain(request, (node, at), fault)).blaming([fault]))
     }
 
     /// Says that a node which has the request stops before it replies.
-    fn stop_during(&self, request: &Request) -> Option<Account> {
+    pub(super) fn stop_during(&self, request: &Request) -> Option<Account> {
         let (node, at) = *self.attempts(request).last()?;
         let fault = self.stop_of(node, (at, self.wait(request).1)).filter(|fault| self.is_relevant(fault))?;
         let clause = match fault.from > at {
             true => words!(
-                "{fault} begins before {node} has answered {request}",
+                "{fault} begins before {node} has finished {request}",
                 node,
                 request = name(request),
                 fault = self.dated(fault)
             ),
-            false => words!(
-                "{request} is sent to {node} at {ms} ms, but {state}",
-                request = name(request),
-                node,
-                ms = at_ms(at),
-                state = self.state(fault)
-            ),
+            false => self.sent_in_vain(request, (node, at), fault),
         };
         Some(Account::of(clause).blaming([fault]))
     }
@@ -126,7 +168,7 @@ impl Run<'_> {
     }
 
     /// The last rule of the node that answers a request, or else of the one that is asked last.
-    pub(super) fn last_step(&self, request: &Request) -> Option<usize> {
+    fn last_step(&self, request: &Request) -> Option<usize> {
         let (trace, (from, until)) = (self.cluster.trace(), self.wait(request));
         let answering = request.operation.returned.filter(|(at, ..)| *at == until).map(|(_, node, _)| node);
         let rules = Sieve::of(&[Kind::Because]).at(answering.or(Some(self.attempts(request).last()?.0))?);
@@ -180,12 +222,10 @@ impl Reading<'_> {
     }
 
     /// Says for whose vote the longest round within a period waits, if that round takes most of the period or a fault delays it.
-    fn longest(&self, (from, until): (Time, Time)) -> Option<Account> {
-        let within =
-            self.all.rounds.iter().filter(|round| round.tally().is_some() && self.period(round).0 >= from);
+    pub(super) fn longest(&self, (from, until): (Time, Time)) -> Option<Account> {
+        let within = self.all.rounds.iter().filter(|round| round.is_won() && self.period(round).0 >= from);
         let round = within.max_by_key(|round| self.period(round).1 - self.period(round).0)?;
-        let (period, tally) =
-            (self.period(round), round.tally().filter(|tally| tally.result == RoundResult::Won)?);
+        let (period, tally) = (self.period(round), round.tally()?);
         let last = self
             .messages(round)
             .filter(|one| one.is_counted && one.to == tally.node)
@@ -195,12 +235,12 @@ impl Reading<'_> {
             self.run.delay_of(tally.node, voter, period.0).or(self.run.delay_of(voter, tally.node, sent));
         let lost = self
             .messages(round)
-            .filter(|one| one.to == voter || one.from == voter)
-            .find_map(|one| self.run.loss_of(one, false)?.fault());
-        let fault =
-            self.run.stop_of(voter, period).or(lost).or(delay).filter(|fault| self.run.is_relevant(fault));
+            .filter(|one| [(one.from, one.to), (one.to, one.from)].contains(&(voter, tally.node)))
+            .find_map(|one| Some((one, self.run.loss_of(one, false)?.fault()?)));
+        let fault = self.run.stop_of(voter, period).or(lost.map(|(_, fault)| fault)).or(delay);
+        let fault = fault.filter(|fault| self.run.is_relevant(fault));
         let (name, takes) = (self.name(round), period.1 - period.0);
-        let clause = words!(
+        let mut clause = words!(
             "{name} needs {needed} of {total} votes, so {node} waits {ms} ms for {voter}",
             name,
             needed = tally.count.needed,
@@ -209,8 +249,14 @@ impl Reading<'_> {
             ms = ms(takes),
             voter
         );
-        let account = Account { round: self.shown(round), ..Account::of(clause) };
-        (fault.is_some() || 3 * takes.0 > (until - from).0)
-            .then(|| account.blaming(fault).then(fault.map(|fault| self.run.state(fault))))
+        if let Some(fault) = fault {
+            let reason = match lost.filter(|(_, own)| *own == fault) {
+                Some(_) => words!("{fault} stops the first attempt", fault = self.run.dated(fault)),
+                None => self.run.state(fault),
+            };
+            clause = words!("{clause}: {reason}", clause, reason);
+        }
+        let account = Account { round: self.shown(round), ..Account::of(clause).blaming(fault) };
+        (fault.is_some() || 3 * takes.0 > (until - from).0).then_some(account)
     }
 }

@@ -124,11 +124,11 @@ impl<'a> Run<'a> {
         !self.irrelevant.contains(fault)
     }
 
-    /// A fault that passes a test at some time within a period, preferably a relevant one that is there from its start.
+    /// A fault that passes a test at some time within a period, preferably a relevant and early one.
     fn fault(&self, (from, until): (Time, Time), is_it: &dyn Fn(&Fault) -> bool) -> Option<&'a Fault> {
         let all =
             self.cluster.plan().faults.iter().filter(|fault| overlaps(fault, from, until) && is_it(fault));
-        all.min_by_key(|fault| (!self.is_relevant(fault), !fault.lasts_at(from)))
+        all.min_by_key(|fault| (!self.is_relevant(fault), fault.from.max(from)))
     }
 
     /// The crash or pause that stops a node within a period.

@@ -3,7 +3,7 @@
 
 use super::account::Account;
 use super::run::{Run, at_ms};
-use crate::model::{ArgKind, Notice, Time};
+use crate::model::{ArgKind, NodeId, Notice, Time};
 use crate::scenario::words;
 use crate::sim::{Kind, Record, Sieve};
 
@@ -26,24 +26,30 @@ pub(super) enum OtherStep {
 impl Run<'_> {
     /// The first notable rule up to a time that never fires in the `other` run.
     pub(super) fn own_rule(&self, other: &Run<'_>, until: Time) -> Option<usize> {
+        self.first_own(Notice::Notable, other, until, other.summary.end)
+    }
+
+    /// The first rule up to a time that is more than routine, and has not fired in the `other` run by then.
+    pub(super) fn own_step(&self, other: &Run<'_>, until: Time) -> Option<usize> {
+        self.first_own(Notice::Step, other, until, until)
+    }
+
+    fn fires(&self, code: u8, until: Time) -> bool {
+        let trace = self.cluster.trace();
+        trace
+            .first(0..trace.after(until), &Sieve::of(&[]).and(Kind::Because, code), &mut |_, _| true)
+            .is_some()
+    }
+
+    fn first_own(&self, least: Notice, other: &Run<'_>, until: Time, others_until: Time) -> Option<usize> {
         let (trace, mut known) = (self.cluster.trace(), [false; 256]);
         let is_own = &mut |_, record: &Record| {
-            let Some(rule) =
-                record.rule().filter(|rule| !std::mem::replace(&mut known[usize::from(rule.code)], true))
-            else {
-                return false;
-            };
-            other
-                .cluster
-                .trace()
-                .first(0..usize::MAX, &Sieve::of(&[]).and(Kind::Because, rule.code), &mut |_, _| true)
-                .is_none()
+            record.rule().is_some_and(|rule| {
+                !std::mem::replace(&mut known[usize::from(rule.code)], true)
+                    && !other.fires(rule.code, others_until)
+            })
         };
-        trace.first(
-            0..trace.after(until),
-            &Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable),
-            is_own,
-        )
+        trace.first(0..trace.after(until), &Sieve::of(&[]).and_rules(self.cluster.spec(), least), is_own)
     }
 
     /// The first steps from a time on that are notable, or that a timer causes.
@@ -73,6 +79,38 @@ impl Run<'_> {
             .map(|(_, node)| node)
             .chain([step.node.0.into()])
             .collect()
+    }
+
+    /// The step that a node takes in place of one of the `original` run, if it is more than routine.
+    fn step_instead(&self, original: &Run<'_>, step: &Record) -> Option<usize> {
+        let [now, before] = [self, original].map(|run| {
+            let trace = run.cluster.trace();
+            let records =
+                trace.records().partition_point(|record| record.at() < step.at())..trace.after(step.at());
+            let is_step =
+                |index: &usize| run.record(*index).node == step.node && run.notice(*index) > Notice::Routine;
+            Vec::from_iter(trace.select(records, &[Kind::Because], &[]).into_iter().filter(is_step))
+        });
+        now.into_iter()
+            .find(|own| before.iter().all(|old| original.record(*old).sort() != self.record(*own).sort()))
+    }
+
+    /// The first notable step of a node within a period that it takes at another time than in the original run.
+    pub(super) fn moved_step(
+        &self,
+        original: &Run<'_>,
+        node: NodeId,
+        (from, until): (Time, Time),
+    ) -> Option<OtherStep> {
+        let [now, before] = [self, original].map(|run| {
+            let mut steps = run.steps(from);
+            steps.retain(|step| run.record(*step).node == node && run.notice(*step) == Notice::Notable);
+            steps
+        });
+        let (step, old) =
+            now.into_iter().zip(before).find(|(own, old)| self.time(*own) != original.time(*old))?;
+        (self.time(step) <= until && self.record(step).sort() == original.record(old).sort())
+            .then(|| OtherStep::Moved(step, original.time(old)))
     }
 
     /// The first step from a time on in which this run differs from its original.
@@ -106,8 +144,11 @@ impl Run<'_> {
             }
             (_, old) => {
                 let (index, step) = old?;
-                later(now, step)
-                    .map_or(OtherStep::Missing(*index), |(own, _)| OtherStep::Moved(own, step.at()))
+                let instead = || {
+                    self.step_instead(original, step)
+                        .map_or(OtherStep::Missing(*index), |own| OtherStep::Changed(own, *index))
+                };
+                later(now, step).map_or_else(instead, |(own, _)| OtherStep::Moved(own, step.at()))
             }
         })
     }
@@ -128,18 +169,25 @@ impl Run<'_> {
             })
         };
         // An account of several sentences has the mechanism already, except for the timeout that leads to it.
-        let is_brief = account.clauses.len() < 2;
-        match step {
+        let (count, is_waiting) =
+            (account.clauses.len(), self.summary.requests.iter().any(|one| one.ended().is_none()));
+        match step.filter(|_| count == 0 || self.values().is_none()) {
             Some(OtherStep::Moved(record, _) | OtherStep::Changed(record, _) | OtherStep::New(record))
                 if is_told(record) =>
             {
                 account
             }
-            Some(step @ OtherStep::Missing(_)) if is_brief => {
+            // The sentence on a takeover has the timeout already.
+            Some(OtherStep::Moved(record, _)) if account.timed_out == Some(self.record(record).node) => {
+                account
+            }
+            Some(step @ OtherStep::Moved(..)) => account.first(2).after(self.account_of(step, original)),
+            Some(step @ OtherStep::New(_)) if count < 2 => account.after(self.account_of(step, original)),
+            Some(step @ OtherStep::Changed(..)) if count < 2 => {
                 account.and(Some(self.account_of(step, original)))
             }
-            Some(step) if is_brief || matches!(step, OtherStep::Moved(..)) => {
-                self.account_of(step, original).and(Some(account.first(2)))
+            Some(step @ OtherStep::Missing(_)) if count < 2 || count == 2 && is_waiting => {
+                account.and(Some(self.account_of(step, original)))
             }
             Some(_) | None => account,
         }

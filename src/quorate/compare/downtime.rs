@@ -25,7 +25,8 @@ impl Downtime {
     /// Begins to repeat a finished run with other seeds. A run without faults is not repeated.
     pub(crate) fn of(scenario: &Scenario, run: &dyn Cluster) -> Sliced<Self> {
         let (own, scenario) = (RunSummary::of(run).downtime().0, scenario.clone());
-        let seeds = if is_short(run) && !run.plan().faults.is_empty() { SEEDS } else { 0 };
+        let has_faults = !run.plan().faults.is_empty() || run.plan().network.loss_ppm > 0;
+        let seeds = if is_short(run) && has_faults { SEEDS } else { 0 };
         Sliced::new(async move {
             let mut range = (own, own);
             for offset in 1..=seeds {

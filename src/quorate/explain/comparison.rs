@@ -79,6 +79,20 @@ impl Comparison {
         news.into_iter().chain([&self.remaining]).flatten()
     }
 
+    /// The other half of a headline with two findings, unless it only follows from the first or is a matter of time.
+    pub(crate) fn second_focus(&self) -> Option<&Focus> {
+        let second = self.findings().nth(1).filter(|_| self.gain.is_some() && self.cost.is_some())?;
+        let is_of_its_own = match second.topic() {
+            Topic::Overlap | Topic::Tolerance | Topic::QuorumSize | Topic::Liveness | Topic::Replies => true,
+            Topic::Requests | Topic::Safety => second.effect == Effect::Better,
+            Topic::Outages | Topic::Latency => {
+                self.gain.iter().chain(&self.cost).any(|one| one.topic() == Topic::Tolerance)
+            }
+            Topic::Staleness | Topic::Result | Topic::Leaders => false,
+        };
+        self.focuses.get(1).filter(|_| is_of_its_own)
+    }
+
     /// Whether a difference in time may come from a race of timers, so that other seeds should be tried.
     pub(crate) fn may_be_luck(&self) -> bool {
         self.luck != Luck::default() || is_race(&self.aspects, &self.original, &self.edited)
@@ -115,21 +129,24 @@ impl Comparison {
         self.luck.0.contains(&aspect.topic())
     }
 
-    /// Whether another edit of the same original leads to the first finding too.
+    /// Whether another edit of the same original leads to the gain and the cost too.
     pub(crate) fn is_repeated_in(&self, other: &Self) -> bool {
-        let (Some(own), Some(focus)) = (self.findings().next(), self.focuses.first()) else { return false };
-        let is_same = |theirs: &&Difference| {
-            is_same_aspect(&own.edited, &theirs.edited)
-                && if own.effect == Effect::Neither {
-                    is_alike(&own.edited, &theirs.edited)
-                } else {
-                    own.effect == theirs.effect
-                }
+        let is_repeated = |own: &Difference| {
+            let is_same = |theirs: &&Difference| {
+                is_same_aspect(&own.edited, &theirs.edited)
+                    && if own.effect == Effect::Neither {
+                        is_alike(&own.edited, &theirs.edited)
+                    } else {
+                        own.effect == theirs.effect
+                    }
+            };
+            let theirs = other.aspects.iter().find(is_same);
+            let theirs = theirs.and_then(|one| Focus::of(one, &other.original, &other.edited));
+            Focus::of(own, &self.original, &self.edited)
+                .zip(theirs)
+                .is_some_and(|(own, theirs)| own.is_like(&theirs))
         };
-        let theirs = other.aspects.iter().find(is_same);
-        theirs
-            .and_then(|one| Focus::of(one, &other.original, &other.edited))
-            .is_some_and(|other| focus.is_like(&other))
+        self.gain.iter().chain(&self.cost).all(is_repeated)
     }
 
     /// Whether the edit makes no difference that is worth reporting.

@@ -89,8 +89,11 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
     let (violation, stuck) = (found(Outcome::Unsafe).copied(), found(Outcome::Stuck));
     let is_stuck = stuck.map(|_| true).or((run.service == Service::Serving).then_some(false));
     let (lost, violated) = (run.lost_values(), violation.and_then(Finding::at));
-    let outage =
-        run.outages.iter().filter(|outage| outage.until >= since).max_by_key(|outage| outage.length());
+    let outage = run
+        .outages
+        .iter()
+        .filter(|outage| outage.until >= since && !outage.is_imminent())
+        .max_by_key(|outage| outage.length());
     let mut leaders: Vec<NodeId> = run.leaders.iter().map(|tenure| tenure.node).collect();
     leaders.dedup();
     let latency =

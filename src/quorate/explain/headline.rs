@@ -25,7 +25,7 @@ impl Comparison {
         });
         self.news(lang)
             + lang.marks().space
-            + &said!(lang, "{nodes} can continue without {others}.", nodes, others)
+            + &said!(lang, "In the end, {nodes} can continue without {others}.", nodes, others)
     }
 
     fn news(&self, lang: Lang) -> String {

@@ -59,8 +59,8 @@ pub(crate) enum Subject {
     Point(Time),
     /// A node that comes to lead or to hold a lock.
     Takeover(Tenure),
-    /// A property of the quorum rules.
-    Rules(Fact),
+    /// A property of the quorum rules, and how it compares.
+    Rules(Fact, Effect),
 }
 
 /// A subject, and the run that has it.
@@ -97,7 +97,9 @@ impl Focus {
             (Topic::Liveness, _) | (_, Fact::EndsInOutage(_)) => {
                 Period::last(run).map(Subject::Outage).or_else(|| request().map(Subject::Request))?
             }
-            (Topic::Overlap | Topic::Tolerance | Topic::QuorumSize, fact) => Subject::Rules(fact.clone()),
+            (Topic::Overlap | Topic::Tolerance | Topic::QuorumSize, fact) => {
+                Subject::Rules(fact.clone(), aspect.effect)
+            }
             (Topic::Staleness, _) => Subject::Reply(*run.requests.iter().find(|one| one.is_stale)?),
             (Topic::Replies, _) => Subject::Reply(*run.requests.iter().find(|one| one.ended() == aspect.at)?),
             (_, Fact::Point(..)) => Subject::Point(aspect.at?),
@@ -110,7 +112,8 @@ impl Focus {
                 .unwrap_or(Subject::Result),
             (Topic::Result, _) | (_, Fact::Convergence(_)) => Subject::Result,
             (Topic::Requests, _) => {
-                request().map(Subject::Request).or_else(outage).or_else(|| slowest(run))?
+                let one = request().or_else(|| unfinished(run, other)).map(Subject::Request);
+                one.or_else(outage).or_else(|| most_delayed(run, other))?
             }
             (_, Fact::StartUp(_)) => Subject::Takeover(*run.leaders.first()?),
             (Topic::Outages, _) => outage()?,
@@ -134,7 +137,7 @@ impl Focus {
             | Subject::Violation
             | Subject::Result
             | Subject::Point(_)
-            | Subject::Rules(_) => aspect.at,
+            | Subject::Rules(..) => aspect.at,
         };
         Some(Self { subject, is_of_original, at })
     }
@@ -162,9 +165,29 @@ impl RunSummary {
     }
 }
 
+fn latency(request: &Request) -> Option<u64> {
+    Some((request.succeeded()? - request.operation.called).0)
+}
+
 fn slowest(run: &RunSummary) -> Option<Subject> {
-    let latency = |one: &&Request| one.succeeded().map(|at| at - one.operation.called);
-    run.requests.iter().max_by_key(latency).copied().map(Subject::Request)
+    run.requests.iter().max_by_key(|one| latency(one)).copied().map(Subject::Request)
+}
+
+/// The request that takes the most additional time in `run`.
+fn most_delayed(run: &RunSummary, other: &RunSummary) -> Option<Subject> {
+    let known: BTreeMap<_, _> =
+        other.requests.iter().map(|one| (one.operation.command.request, latency(one))).collect();
+    let delay = |one: &&Request| latency(one)?.checked_sub((*known.get(&one.operation.command.request)?)?);
+    run.requests.iter().max_by_key(delay).copied().map(Subject::Request)
+}
+
+/// A request that only the `other` run completes, if both send the same ones. Otherwise any request may be the last.
+fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request> {
+    let both =
+        run.requests.iter().zip(&other.requests).filter(|_| run.requests.len() == other.requests.len());
+    both.filter(|(own, other)| own.ended().is_none() && other.succeeded().is_some())
+        .map(|(own, _)| *own)
+        .next()
 }
 
 /// The first of some tenures at which their sequence of nodes leaves that of others.

@@ -186,6 +186,11 @@ impl Round {
         self.kind.is_some_and(|kind| kind.is_all_to_all && kind.grants.is_empty())
     }
 
+    /// Whether a node has acted on a quorum.
+    pub(crate) fn is_won(&self) -> bool {
+        self.tallies.iter().any(|tally| tally.result == RoundResult::Won)
+    }
+
     /// The tally that describes the round: the first to be won, or else the one that came closest.
     #[must_use]
     pub fn tally(&self) -> Option<&Tally> {

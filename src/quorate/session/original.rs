@@ -54,6 +54,8 @@ struct Original {
     /// Its run, while that is being computed.
     run: Option<Box<dyn Cluster>>,
     summary: Option<Arc<RunSummary>>,
+    /// Whether its run is short enough to be repeated.
+    is_short: bool,
     /// The search for the cause of the latest comparison.
     inquiry: Option<Sliced<(Luck, Cause)>>,
 }
@@ -64,7 +66,7 @@ impl Original {
         if self.scenario.has_numbers() {
             self.scenario = Rc::new(self.scenario.with_names(run.trace()));
         }
-        self.summary = Some(RunSummary::of(run));
+        (self.summary, self.is_short) = (Some(RunSummary::of(run)), is_short(run));
     }
 
     /// Computes the cause of a comparison while there is time, and returns the comparison with it once it is known.
@@ -194,6 +196,7 @@ impl Session {
                     scenario: Rc::new(scenario),
                     run: None,
                     summary: None,
+                    is_short: false,
                     inquiry: None,
                 })
             },
@@ -240,14 +243,14 @@ impl Session {
         // The headline keeps what was luck a moment ago, so that it does not flicker while a control is dragged.
         let (luck, cause) =
             known.map(|known| (known.comparison.luck.clone(), Rc::clone(&known.cause))).unwrap_or_default();
-        let is_pending = is_short(lab.run()) && !lab.scenario.has_script();
+        let is_pending = original.is_short && is_short(lab.run()) && !lab.scenario.has_script();
         let luck = if is_pending { luck } else { Luck::default() };
         let comparison = Comparison::with_luck(original.summary.clone()?, RunSummary::of(lab.run()), &luck);
         let edited = Rc::clone(&lab.scenario);
         let cause =
             if is_pending { cause } else { Rc::new(Cause::of_edited(&comparison, &edited, lab.run())) };
         original.inquiry = is_pending.then(|| {
-            let (original, edited) = (Rc::clone(&original.scenario), Rc::clone(&edited));
+            let (original, edited) = (Rc::new(self.with_pins(&original.scenario)), Rc::clone(&edited));
             cause::inquire(cause::Edit { original, edited, comparison: comparison.clone() })
         });
         let (original, headline, view) = (Rc::new(resized), Words::default(), View::Scene);

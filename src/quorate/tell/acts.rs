@@ -83,9 +83,24 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option
         .interventions
         .iter()
         .filter(|act| record.kind == Kind::Send && message_of(act, run) == Some(name));
+    let is_own = &mut |_, other: &Record| trace.message(other, spec) == Some(name);
+    let ends = Sieve::of(&[Kind::Arrive, Kind::Vanish]).at(name.to);
+    let from = trace.records().partition_point(|other| other.at() < record.at());
+    let end = acts.clone().next().and_then(|_| trace.first(from..usize::MAX, &ends, is_own));
+    let end = end.map(|end| trace.records()[end].at());
     let sentences = acts.filter_map(|act| {
         let message = &*message;
         Some(match *act {
+            Intervention::Deliver { at, .. } | Intervention::Hold { at, .. }
+                if end.is_some_and(|end| end < at) =>
+            {
+                said!(
+                    lang,
+                    "{message} is no longer in flight at {ms} ms, so a manual action on it has no effect.",
+                    message,
+                    ms = at.as_ms()
+                )
+            }
             Intervention::Deliver { at, .. } => {
                 said!(lang, "{message} is delivered manually at {ms} ms.", message, ms = at.as_ms())
             }
@@ -93,13 +108,18 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option
                 said!(lang, "{message} is held back until {ms} ms.", message, ms = until.as_ms())
             }
             Intervention::Hold { until: None, .. } => {
-                said!(lang, "{message} is held back, and never arrives.", message)
+                said!(lang, "{message} is held back.", message)
             }
             Intervention::Delay { by, .. } => {
                 said!(lang, "{message} is delayed by {ms} ms.", message, ms = ms(by))
             }
             Intervention::Duplicate { by, .. } => {
-                said!(lang, "{message} arrives twice, {ms} ms apart.", message, ms = ms(by))
+                said!(
+                    lang,
+                    "{message} is duplicated, and the copy takes {ms} ms longer.",
+                    message,
+                    ms = ms(by)
+                )
             }
             Intervention::Drop { .. }
             | Intervention::Timeout { .. }

@@ -130,7 +130,8 @@ fn recovery(outage: &Outage, run: &dyn Cluster, lang: Lang) -> String {
 fn outages(summary: &RunSummary) -> Vec<&Outage> {
     let mut outages = summary.longest_outages(EVENTS_MAX);
     outages.retain(|outage| outage.end_event.is_some());
-    outages.extend(summary.outages.iter().filter(|outage| outage.end_event.is_none()));
+    outages
+        .extend(summary.outages.iter().filter(|outage| outage.end_event.is_none() && !outage.is_imminent()));
     outages
 }
 
@@ -312,7 +313,9 @@ pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn C
     });
     caption.text = sentences.join(lang.marks().space);
     let cause = Cause::of_outage(scenario, run, summary.end).map(|cause| cause.text(lang));
-    caption.small = cause.unwrap_or_default();
+    // Averaging, and a protocol that has decided, have no writes and thus no outage.
+    let missed = || Some(summary.missed_deadline.as_ref().filter(|_| summary.is_stuck())?.sentence(lang));
+    caption.small = cause.or_else(missed).unwrap_or_default();
     if summary.verdict.failure().is_some() {
         caption.mood = Mood::Broken;
     }

@@ -82,16 +82,18 @@ impl Configuration {
         Some(both.min()?.saturating_sub(rule.total().0 + 1))
     }
 
-    /// The heaviest nodes that form a quorum, with their votes and those that are needed; `None` unless one threshold decides.
-    pub(crate) fn heaviest_quorum(&self) -> Option<(NodeSet, u32, u32)> {
-        let ((needed, _), rule) = self.threshold().zip(self.rules.first())?;
-        let mut nodes = NodeSet::EMPTY;
-        while rule.weight(nodes).0 < needed {
-            nodes.insert(
-                rule.voters().minus(nodes).iter().min_by_key(|node| u32::MAX - rule.weight_of(*node).0)?,
-            );
+    /// The fewest nodes that reach the highest threshold, each with its votes and the heaviest first, and that threshold.
+    pub(crate) fn heaviest_quorum(&self) -> Option<(Vec<(NodeId, u32)>, u32)> {
+        let [rule] = &self.rules[..] else { return None };
+        let rule =
+            Some(rule.with_twins(&[])).filter(|rule| self.needs_quorums && rule.others().is_empty())?;
+        let (needed, mut left, mut found) = (rule.thresholds().into_iter().max()?, rule.voters(), Vec::new());
+        while rule.weight(rule.voters().minus(left)).0 < needed {
+            let node = left.iter().min_by_key(|node| u32::MAX - rule.weight_of(*node).0)?;
+            left = left.minus(NodeSet::only(node));
+            found.push((node, rule.weight_of(node).0));
         }
-        Some((nodes, rule.weight(nodes).0, needed))
+        Some((found, needed))
     }
 
     /// Whether every phase needs all nodes, whatever their weights.

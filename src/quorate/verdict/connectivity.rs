@@ -155,7 +155,8 @@ impl<'a> Connectivity<'a> {
     pub(crate) fn margin(&self) -> Option<(u32, u32, u32)> {
         let of_writer = |(id, _): (NodeId, NodeSet)| {
             let Node { path, rule, reach, .. } = &self.nodes[id.index()];
-            let phase = (0..rule.phases().min(8)).rfind(|phase| path.phases >> phase & 1 == 1)?;
+            let phase = (0..rule.phases().min(8))
+                .rfind(|phase| path.phases >> phase & 1 == 1 && !path.may_vote_no)?;
             let (votes, needed) =
                 rule.other(phase).is_none().then(|| rule.count(phase, reach.and(path.voters)))?;
             Some((votes.0, needed.0, rule.weight(path.voters.and(rule.voters())).0))
@@ -172,12 +173,21 @@ impl<'a> Connectivity<'a> {
         } else if !writers.is_empty() && writers.iter().all(is_orphaned) {
             Some(OutageCause::ControllerUnreachable)
         } else if let Some(round_trip) =
-            reach.slow_round_trip(writers.iter().map(|(node, _)| *node).collect())
+            reach.slow_round_trip(reach.up).filter(|_| self.needs_slow_links(shards))
         {
             Some(OutageCause::SlowLinks(round_trip))
         } else {
             (reach.loss_ppm() >= LOSSY).then(|| OutageCause::LossyLinks(reach.loss_ppm()))
         }
+    }
+
+    /// Whether a shard would lack something, or something else, if the slow links were cut.
+    fn needs_slow_links(&self, shards: &[NodeSet]) -> bool {
+        let (reach, mut prompt) = (Reach::new(self.run.plan(), &self.faults), self.clone());
+        NodeId::all(self.nodes.len())
+            .zip(&mut prompt.nodes)
+            .for_each(|(id, node)| node.reach = reach.prompt_peers(id));
+        shards.iter().any(|shard| prompt.outage(*shard) != self.outage(*shard))
     }
 
     /// Whether the links between a node and all of the `others` are cut.

@@ -169,8 +169,9 @@ impl Verdict {
 /// The checks that do not apply to a run: those that a Byzantine node rules out, and missed deadlines while timers only fire
 /// manually.
 #[must_use]
-pub fn unchecked(run: &dyn Cluster) -> Vec<Undecided> {
-    let missed = run.stuck().iter().filter(|_| run.plan().timers_by_hand);
+pub(crate) fn unchecked(run: &dyn Cluster) -> Vec<Undecided> {
+    let missed =
+        run.stuck().iter().filter(|missed| run.plan().timers_by_hand && !crate::check::is_stuck(run, missed));
     let skipped = run.undecided().iter().copied().filter(Undecided::is_skipped);
     skipped.chain(missed.map(|missed| Undecided::without_timers(missed.property))).collect()
 }

@@ -15,6 +15,9 @@ const START_UP: Span = Span::ms(100);
 /// The time without an acknowledged write from which slow or lossy links count as an outage.
 const GAP_MAX: Span = Span::ms(1_000);
 
+/// The length of an outage that only the continued run shows. It takes the last moment of the run.
+const IMMINENT: Span = Span(1);
+
 /// A part of an outage that has one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -50,6 +53,11 @@ impl Outage {
     #[must_use]
     pub fn length(&self) -> Span {
         self.until - self.from()
+    }
+
+    /// Whether it only stands for what the continued run shows.
+    pub(crate) fn is_imminent(&self) -> bool {
+        self.end_event.is_none() && self.length() <= IMMINENT
     }
 
     /// Whether it is in effect at a time.
@@ -169,28 +177,34 @@ pub(super) fn find(
                 own.iter().chain(elsewhere.iter().copied()).map(|outage| (outage.from(), outage.until)),
             )
         };
+        // The first moment of a gap at which something hinders writes, with the cause.
         let hindrance = |(from, until): (Time, Time)| {
             let starts =
                 run.plan().faults.iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
-            let mut moments = [from].into_iter().chain(starts);
-            moments.find_map(|at| Connectivity::at(run, needs_leader, at).hindrance(&shards))
+            let hindered = |at| Some((at, Connectivity::at(run, needs_leader, at).hindrance(&shards)?));
+            [from].into_iter().chain(starts).filter_map(hindered).min_by_key(|(at, _)| *at)
         };
         let observed = |gap, cause| Outage::observed(shards[index], gap, cause, run);
-        let failing = unexplained(explained(&own), &writes, is_stuck, run).into_iter();
-        own.extend(failing.map(|gap| observed(gap, hindrance(gap).unwrap_or(OutageCause::Other))));
-        let gaps = long_gaps(explained(&own), &writes, run).into_iter();
-        let is_of_links =
-            |cause: &OutageCause| matches!(cause, OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_));
-        own.extend(gaps.filter_map(|gap| Some(observed(gap, hindrance(gap).filter(is_of_links)?))));
-        // If only the continued run shows that the cluster is stuck, its outage begins with the last moment.
-        let is_covered = outages.iter().chain(&own).any(|outage| outage.end_event.is_none());
-        if ends_stuck && !is_covered && index + 1 == shards.len() {
-            let gap = (Time(run.computed().0.saturating_sub(1)), run.computed());
-            own.push(observed(gap, hindrance(gap).unwrap_or(OutageCause::Other)));
+        for gap in unexplained(explained(&own), &writes, is_stuck, run) {
+            own.push(observed(gap, hindrance(gap).map_or(OutageCause::Other, |(_, cause)| cause)));
+        }
+        for gap in long_gaps(explained(&own), &writes, run) {
+            if let Some((from, cause @ (OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_)))) =
+                hindrance(gap)
+            {
+                own.push(observed((from, gap.1), cause));
+            }
         }
         own.sort_by_cached_key(|outage| outage.from().0);
         own.dedup_by(|next, last| last.absorb(next));
         outages.extend(own.iter().filter_map(|outage| outage.within(Time(0), end, run)));
+    }
+    if ends_stuck && end == run.computed() && outages.iter().all(|outage| outage.end_event.is_some()) {
+        let state = Connectivity::at(run, needs_leader, end);
+        let lacking = shards.iter().find_map(|shard| Some((*shard, state.outage(*shard)?)));
+        let hindered = || (shards[0], state.hindrance(&shards).unwrap_or(OutageCause::Other));
+        let (shard, cause) = lacking.unwrap_or_else(hindered);
+        outages.push(Outage::observed(shard, (Time(end.0 - IMMINENT.0), end), cause, run));
     }
     outages.sort_by_cached_key(|outage| outage.from().0);
     outages
@@ -305,6 +319,15 @@ fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Clus
     parts
 }
 
+/// The writes that get their result, each with the time. Where nodes may vote no, a rejection is a result too.
+fn served<'a>(writes: &[&'a Request], run: &dyn Cluster) -> impl Iterator<Item = (&'a Request, Time)> {
+    let may_vote_no = run.write_paths().iter().any(|change| change.path.may_vote_no);
+    writes.iter().filter_map(move |one| {
+        let is_rejected = may_vote_no && one.outcome == RequestOutcome::Refused;
+        Some((*one, one.succeeded().or(one.ended().filter(|_| is_rejected))?))
+    })
+}
+
 /// Returns the intervals outside the `explained` ones in which writes fail and none succeeds. One client's timeouts must
 /// have given it two turns at every node. At the end of a stuck run, one failure is enough.
 fn unexplained(
@@ -320,13 +343,9 @@ fn unexplained(
         return Vec::new();
     }
     // A write that gets its result was served while it waited, unless that took longer than the protocol's deadline.
-    let may_vote_no = run.write_paths().iter().any(|change| change.path.may_vote_no);
-    explained.extend(writes.iter().filter_map(|one| {
-        let at = one
-            .succeeded()
-            .or(one.ended().filter(|_| may_vote_no && one.outcome == RequestOutcome::Refused))?;
+    explained.extend(served(writes, run).map(|(one, at)| {
         let is_late = run.patience() > Span(0) && at - one.operation.called > run.patience();
-        Some((if is_late { Time(at.0 - 1) } else { one.operation.called }, at))
+        (if is_late { Time(at.0 - 1) } else { one.operation.called }, at)
     }));
     explained.sort_by_cached_key(|(from, _)| from.0);
     let own: BTreeSet<_> = writes.iter().map(|one| one.operation.command.request).collect();
@@ -375,14 +394,16 @@ fn unexplained(
 /// write is waiting.
 fn long_gaps(mut explained: Vec<(Time, Time)>, writes: &[&Request], run: &dyn Cluster) -> Vec<(Time, Time)> {
     let end = run.computed();
-    explained.extend(writes.iter().filter_map(|one| one.succeeded()).map(|at| (at, at)));
+    explained.extend(served(writes, run).map(|(_, at)| (at, at)));
     explained.sort_by_cached_key(|(from, _)| from.0);
     let (mut found, mut since) = (Vec::new(), Time(0));
     for (until, next) in explained.into_iter().chain([(end, end)]) {
         if until > since + GAP_MAX {
             let is_slow = |one: &&&Request| {
                 let ended = one.ended().unwrap_or(end);
-                ended > since && (one.timed_out.is_some() || ended - one.operation.called > GAP_MAX)
+                ended > since
+                    && !one.is_undelivered
+                    && (one.timed_out.is_some() || ended - one.operation.called > GAP_MAX)
             };
             let from = writes.iter().find(is_slow).map(|one| one.operation.called.max(since));
             found.extend(from.filter(|from| *from + Span(GAP_MAX.0 / 2) < until).map(|from| (from, until)));

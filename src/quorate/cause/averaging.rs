@@ -1,0 +1,122 @@
+//! Explains another result of averaging, which has no votes: by the starting values, by a one-sided step, or by the number of
+//! rounds.
+
+use super::account::Account;
+use super::run::{Run, at_ms};
+use crate::model::{NodeId, Time};
+use crate::scenario::{Words, words};
+use crate::sim::{Fault, FaultKind, Kind};
+use crate::verdict::RunResult;
+
+/// The state of the values at the end of a run.
+#[derive(Clone, Copy)]
+pub(super) struct Values {
+    least: i64,
+    most: i64,
+    /// The time from which they agree, if they do.
+    converged: Option<Time>,
+}
+
+impl Run<'_> {
+    pub(super) fn values(&self) -> Option<Values> {
+        let Some((RunResult::Mean(least, most), at)) = self.summary.result else { return None };
+        Some(Values { least, most, converged: (most - least <= 1).then_some(at) })
+    }
+
+    /// The number of rounds that end within a period, at the node that completes most.
+    fn rounds_within(&self, from: Time, until: Time) -> usize {
+        let trace = self.cluster.trace();
+        let timers = trace.select(trace.after(from)..trace.after(until), &[Kind::Timer], &[]);
+        let of_node = |node| timers.iter().filter(|timer| self.record(**timer).node == node).count();
+        NodeId::all(self.cluster.rule().nodes()).map(of_node).max().unwrap_or(0)
+    }
+
+    /// Explains why averaging ends with other values or at another time; `None` for other protocols. A point of the protocol can
+    /// report a shift of the mean that is too small to see in the values.
+    pub(super) fn averaging(&self, original: &Run<'_>, is_point: bool) -> Option<Account> {
+        let (now, before) = (self.values()?, original.values()?);
+        let fault = self.changed(original, &[]);
+        let has_other_mean = now.least > before.most || now.most < before.least;
+        match fault {
+            Some(fault) if has_other_mean || is_point && matches!(fault.kind, FaultKind::Crash { .. }) => {
+                self.one_sided_step(fault)
+            }
+            None if has_other_mean => self.starting_values(original),
+            Some(_) | None => {
+                let separation = fault.map(|fault| {
+                    let state = self.state(fault);
+                    Account::of(words!("{state}, so some values do not mix in that time", state))
+                        .blaming([fault])
+                });
+                Some(separation.unwrap_or_default().then(self.pace(now, fault, original)))
+            }
+        }
+    }
+
+    /// Compares the rounds that the values take to converge, or that the run has for it, with those of the original.
+    fn pace(&self, values: Values, fault: Option<&Fault>, original: &Run<'_>) -> Option<Words> {
+        let (end, needed) =
+            (self.summary.end, original.rounds_within(Time(0), original.values()?.converged?));
+        let repair = fault.map(|fault| fault.until.unwrap_or(end));
+        let rounds = self.rounds_within(repair.unwrap_or_default(), values.converged.unwrap_or(end));
+        Some(match (values.converged, repair) {
+            (Some(at), None) if rounds == needed => words!(
+                "the values still need {rounds} rounds to converge, but a round now takes {ms} ms",
+                rounds,
+                ms = at_ms(Time(at.0 / rounds.max(1) as u64))
+            ),
+            (Some(_), None) => words!(
+                "each round only mixes the values of neighbours, and they now need {rounds} rounds to converge instead of {needed}",
+                rounds,
+                needed
+            ),
+            (Some(_), Some(_)) => words!("they then need {rounds} more rounds to converge", rounds),
+            (None, None) => words!(
+                "each round only mixes the values of neighbours, and the {rounds} rounds of this run are too few for them to converge",
+                rounds
+            ),
+            (None, Some(_)) => {
+                words!("the run ends {rounds} rounds later, before the values have converged", rounds)
+            }
+        })
+    }
+
+    /// Says that a node crashes in the middle of a round. Lost messages of later rounds cancel out.
+    fn one_sided_step(&self, fault: &Fault) -> Option<Account> {
+        let FaultKind::Crash { node, .. } = fault.kind else { return None };
+        let reading = self.read(fault.from, fault.from);
+        let round = reading.all.rounds.iter().rfind(|round| round.askers.contains(node))?;
+        let clause = words!(
+            "{fault} comes after {node} has sent its value for “{title}”, but before its own update. Only its neighbours move, and any such one-sided step shifts the mean",
+            fault = self.dated(fault),
+            node,
+            title = reading.title(round)
+        );
+        Some(Account::of(clause).blaming([fault]))
+    }
+
+    /// Says that the nodes start from other values.
+    fn starting_values(&self, original: &Run<'_>) -> Option<Account> {
+        let [now, before] = [self, original].map(|run| run.cluster.rule().weights());
+        let sum = |weights: &[u8]| weights.iter().copied().map(u32::from).sum::<u32>();
+        let is_lossless = self.cluster.plan().faults.is_empty() && self.cluster.plan().network.loss_ppm == 0;
+        let clause = match now == before {
+            true if is_lossless && self.starts_otherwise(original) => {
+                words!("the nodes start from other values, and converge to the mean of those")
+            }
+            true => return None,
+            false => words!(
+                "the nodes converge to the mean of their {count} starting values, whose sum is now {sum} instead of {before}",
+                count = now.len(),
+                sum = sum(now),
+                before = sum(before)
+            ),
+        };
+        Some(Account::of(clause))
+    }
+
+    fn starts_otherwise(&self, original: &Run<'_>) -> bool {
+        let first = |run: &Run<'_>| run.rule_in(1).and_then(|rule| run.record(rule).rule());
+        first(self) != first(original)
+    }
+}

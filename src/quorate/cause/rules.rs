@@ -1,0 +1,66 @@
+//! Explains what the quorum rules tolerate, from the weights and thresholds alone.
+
+use super::run::nodes;
+use crate::explain::{Effect, Fact, listed};
+use crate::scenario::{Words, words};
+use crate::verdict::Configuration;
+
+/// Says why the quorum rules have a property, which is better or worse than in the original run.
+pub(super) fn explain(fact: &Fact, effect: Effect, rules: &Configuration) -> Option<Words> {
+    if let Fact::LoneForker(Some(node)) = *fact {
+        Some(words!("two quorums may have only {node} in common, and it could cast conflicting votes", node))
+    } else if let Fact::DisjointQuorums(_) = fact {
+        let gap = rules.gap()?;
+        let [one, other] = gap.quorums.map(|quorum| Words::each(|lang| listed(quorum, lang)));
+        Some(words!(
+            "the quorums ({one}) and ({other}) do not overlap, so {harm}",
+            one,
+            other,
+            harm = gap.why
+        ))
+    } else if let Fact::SmallestQuorum(_) = fact {
+        let (mut heaviest, needed) = rules.heaviest_quorum()?;
+        let is_larger = effect == Effect::Worse && heaviest.len() > 1;
+        heaviest.truncate(heaviest.len() - usize::from(is_larger));
+        let votes: u32 = heaviest.iter().map(|(_, votes)| votes).sum();
+        let nodes = nodes(heaviest.iter().map(|(node, _)| *node).collect());
+        Some(match is_larger {
+            true => words!(
+                "a quorum needs {needed} votes, and even the heaviest smaller group ({nodes}) has only {votes}",
+                needed,
+                nodes,
+                votes
+            ),
+            false => words!(
+                "{nodes} can form a quorum alone, with {votes} votes ({needed} needed)",
+                needed,
+                nodes,
+                votes
+            ),
+        })
+    } else if let Fact::ByzantineWeightTolerated(weight) = fact {
+        let shared = weight + 1;
+        Some(match rules.threshold() {
+            Some((needed, total)) => words!(
+                "a quorum needs {needed} of {total} votes, so any two share at least {shared}, and one of those must be honest",
+                needed,
+                total,
+                shared
+            ),
+            None => words!(
+                "any two quorums now share at least {shared} votes, and one of those must be honest",
+                shared
+            ),
+        })
+    } else if let Fact::CrashesTolerated(_) = fact {
+        let (lost, left, needed) = rules.fatal_crashes().filter(|(lost, ..)| !lost.is_empty())?;
+        Some(words!(
+            "a quorum needs {needed} votes, but losing {nodes} would leave {left}",
+            needed,
+            nodes = nodes(lost),
+            left
+        ))
+    } else {
+        None
+    }
+}
