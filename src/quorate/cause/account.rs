@@ -239,7 +239,9 @@ impl Reading<'_> {
         let is_of_voter =
             |(_, gap): &&(NodeId, Gap<'_>)| gap.is_final() && (stop.is_none() || gap.fault() != stop);
         let of_voters = Vec::from_iter(gaps.iter().filter(is_of_voter).copied());
-        let is_hopeless = count.total.saturating_sub(Self::ruled_out(round, &of_voters).1) < count.needed;
+        let rules_out =
+            |gaps: &[_]| count.total.saturating_sub(Self::ruled_out(round, gaps).1) < count.needed;
+        let is_hopeless = rules_out(&of_voters);
         let (period, is_refused) = (self.period(round), tally.result == RoundResult::Refused);
         // A voter that has been silent for several round trips is not about to reply.
         let is_overdue =
@@ -255,7 +257,10 @@ impl Reading<'_> {
         if round.kind?.needs == Needs::Component && is_refused {
             conclusion()
         } else if is_hopeless {
-            self.shortfall(round, tally, &of_voters)
+            // A refusal makes no difference if the other votes that are missing are too many already.
+            let others =
+                Vec::from_iter(of_voters.iter().filter(|(_, gap)| !matches!(gap, Gap::Refused(_))).copied());
+            self.shortfall(round, tally, if rules_out(&others) { &others } else { &of_voters })
         } else if let Some(stop) = stop {
             self.interruption(round, tally, stop)
         } else {

@@ -79,6 +79,10 @@ impl Shown {
         self.key.at
     }
 
+    pub(super) const fn ended(&self) -> Time {
+        self.bar.period.1
+    }
+
     pub(super) const fn is_won(&self) -> bool {
         self.bar.is_won
     }

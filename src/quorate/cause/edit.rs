@@ -67,7 +67,7 @@ impl Run<'_> {
                 let plain = if focus.is_of_original {
                     self.gain(&focus.subject, original, at)
                 } else {
-                    self.request(request)
+                    self.new_failure(request, original).or_else(|| self.request(request))
                 };
                 self.other_latency(request, plain, original)
             }
@@ -175,10 +175,21 @@ impl Run<'_> {
         // What both runs have in common is said once. Of a longer outage, the end is what differs.
         let (mut before, count) = (before, SENTENCES_MAX.saturating_sub(now.clauses.len()));
         before.clauses.retain(|clause| !now.clauses.contains(clause));
+        if let Subject::Outage(period) = subject {
+            let shared = self.shared_ending(period, original).map(|rule| original.timed_step(rule));
+            before.clauses.retain(|clause| Some(clause) != shared.as_ref());
+        }
         if matches!(subject, Subject::Outage(_)) && now.round.is_some() && moved.is_some() {
             before.clauses.drain(..before.clauses.len().saturating_sub(1));
         }
         Some(now.and(Some(before.first(count).of_original())))
+    }
+
+    /// The step that ends a period of the `original` run, if this run takes it at the same time.
+    fn shared_ending(&self, period: &Period, original: &Run<'_>) -> Option<usize> {
+        let outage = original.summary.outages.iter().find(|outage| outage.until == period.until)?;
+        let rule = original.decision_behind(outage.end_event?)?;
+        self.takes(original.record(rule)).then_some(rule)
     }
 
     /// The period of this run that is most like a longer one of the original.
@@ -192,6 +203,9 @@ impl Run<'_> {
     /// Explains the value that a request returns, by the first round that its node begins for it.
     fn reply(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
         let (at, node, _) = request.operation.returned?;
+        if let Some(overtaken) = self.overtaken(request, original) {
+            return Some(overtaken);
+        }
         let pair = Pair::new(self, original, at);
         let is_own = |round: &&Round| {
             round.tally().is_some_and(|tally| tally.node == node && tally.result == RoundResult::Won)
@@ -237,7 +251,10 @@ impl Run<'_> {
         let conclusion = deciding.and_then(|round| pair.now.conclusion(round)).or_else(own_rule);
 
         let disturbed = || self.request(self.summary.requests.iter().find(|one| one.is_disturbed())?);
-        let parting = pair.parting(deciding).or_else(disturbed);
+        let parting = deciding
+            .and_then(|round| pair.missed_value(round))
+            .or_else(|| pair.parting(deciding))
+            .or_else(disturbed);
         // The conclusion belongs to this run, so it comes before what is said about the original.
         let parting = parting.or_else(|| Some(Account::of(conclusion.clone()?)))?;
         Some(parting.concluding(conclusion))

@@ -143,27 +143,29 @@ impl Run<'_> {
         } else {
             reading.closest(Time(0), &|gap| gap.fault().is_some())
         };
-        closest.or_else(|| reading.success(first)).or_else(|| reading.failure(first))
+        let is_scaled =
+            self.summary.shards.len() > 1 && self.scenario.thresholds != original.scenario.thresholds;
+        let scaled = is_scaled.then(|| {
+            Account::of(words!("each shard scales a threshold to its share of the votes, and rounds up"))
+        });
+        let account = closest.or_else(|| reading.success(first)).or_else(|| reading.failure(first))?;
+        Some(account.after(scaled.unwrap_or_default()))
     }
 
     /// What another setting changes, if not the outcome.
     pub(super) fn harmless_setting(&self, original: &Run<'_>) -> Option<Account> {
-        let Some(parts_at) = self.cluster.trace().parts_from(original.cluster.trace()) else {
+        if self.cluster.trace().parts_from(original.cluster.trace()).is_none() {
             return Some(Account::of(words!(
                 "no step of this run depends on the change: both runs are identical"
             )));
-        };
+        }
         let now = self.own_rule(original, self.summary.end).map(|rule| Account::of(self.timed_step(rule)));
         let before = || {
             Some(Account::of(original.timed_step(original.own_rule(self, self.summary.end)?)).of_original())
         };
         let step = || Some(self.account_of(self.other_step(original, Time(0))?, original));
-        let unnoticed = || {
-            Account::of(words!(
-                "the runs differ from {ms} ms on, but only in routine messages and timers",
-                ms = at_ms(parts_at)
-            ))
-        };
+        let unnoticed =
+            || Account::of(words!("the change makes no node take another step, apart from routine ones"));
         Some(now.or_else(before).or_else(step).unwrap_or_else(unnoticed))
     }
 }

@@ -234,7 +234,7 @@ impl<'a> Run<'a> {
         let why = stop.map(|fault| Account::of(self.state(fault)).blaming([fault]));
         let why = why.or_else(|| Pair::new(self, original, old.from.0).other_results());
         let clause = words!(
-            "{node} no longer takes over at {ms} ms without {request}, so nothing replaces that write",
+            "{node} no longer takes over at {ms} ms, so {request} is not overwritten",
             node = old.node,
             ms = at_ms(old.from.0),
             request

@@ -31,7 +31,11 @@ impl<'a> Run<'a> {
         let is_own = |outage: &&Outage| outage.shard == period.shard && outage.covers(period.from);
         let outage = self.summary.outages.iter().find(is_own)?;
         if outage.is_imminent() {
-            return self.continued().or_else(|| self.missed_deadline(period));
+            let is_lasting = |account: &Account| account.faults.iter().all(|fault| fault.until.is_none());
+            let disturbed =
+                self.summary.requests.iter().rev().filter(|one| one.is_disturbed()).take(ROUNDS_MAX);
+            let failing = || disturbed.filter_map(|one| self.request(one)).find(is_lasting);
+            return self.continued().or_else(failing).or_else(|| self.missed_deadline(period));
         }
         let period = &self.lasting_part(period);
         let (origin, mut faults) = self.faults_behind(outage, period);

@@ -3,10 +3,11 @@
 use super::account::{Account, weighted};
 use super::run::{Reading, Run, at_ms, nodes};
 use super::votes::Gap;
-use crate::model::{ArgKind, NodeSet, Notice, Time};
+use crate::model::{ArgKind, NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Message, Part, Round};
 use crate::scenario::words;
-use crate::sim::{Fault, Kind};
+use crate::sim::{Fault, Kind, Sieve};
+use crate::verdict::Tenure;
 
 /// The same part of the edited run and of its original.
 pub(super) struct Pair<'a> {
@@ -71,6 +72,24 @@ impl<'a> Pair<'a> {
             })
     }
 
+    /// Explains a round by an earlier message with a value, if that only reaches one of its voters in the original run.
+    pub(super) fn missed_value(&self, round: &Round) -> Option<Account> {
+        let (run, original) = (self.now.run, self.before.run);
+        let voters = self.before.find(self.now.key(round), false)?.tally()?.count.yes;
+        let earlier =
+            self.now.all.messages.iter().filter(|one| one.sent < round.start && one.part == Part::Request);
+        earlier.filter(|one| voters.contains(one.to) && run.has_value(one)).find_map(|message| {
+            let gap = run
+                .loss_of(message, false)
+                .filter(|gap| gap.fault().is_some_and(|fault| run.is_relevant(fault)))?;
+            self.before
+                .twin(&self.now, message)
+                .filter(|twin| twin.loss(original.cluster.trace()).is_none())?;
+            let shown = message.round.and_then(|round| self.now.shown(&self.now.all.rounds[round]));
+            Some(Account { round: shown, ..self.now.stopped(message, gap) })
+        })
+    }
+
     /// Explains the first round that ends otherwise.
     pub(super) fn other_results(&self) -> Option<Account> {
         self.rounds().find_map(|(now, before)| self.other_result(now, before))
@@ -97,18 +116,12 @@ impl<'a> Pair<'a> {
             one.part == Part::Request && one.end.is_some() && one.loss(run.cluster.trace()).is_none()
         };
         let (run, original) = (self.now.run, self.before.run);
-        let has_value = |one: &Message| {
-            run.cluster.spec().messages[usize::from(one.fact.code)]
-                .args
-                .iter()
-                .any(|(_, kind)| *kind == ArgKind::Value)
-        };
         let reached: NodeSet =
             self.before.messages(before).filter(|one| arrives(original, one)).map(|one| one.to).collect();
         let message = self
             .now
             .messages(now)
-            .find(|one| has_value(one) && arrives(run, one) && !reached.contains(one.to))?;
+            .find(|one| run.has_value(one) && arrives(run, one) && !reached.contains(one.to))?;
         let fault = run.changed(original, &[]);
         Some(Account { round: self.now.shown(now), ..self.arrival(message, fault)? })
     }
@@ -169,12 +182,18 @@ impl<'a> Pair<'a> {
         let start = &trace.event(election.map_or(now.from.1, |round| trace.event_of(round.start)))[0];
         let is_race =
             fault.is_none() && start.kind == Kind::Timer && run.scenario.weights == original.scenario.weights;
-        let race = is_race.then(|| {
-            words!(
-                "the timeouts are random, and that of {node} now expires first, at {ms} ms",
-                node = now.node,
-                ms = at_ms(start.at())
-            )
+        let (node, ms) = (now.node, at_ms(start.at()));
+        let race = is_race.then(|| match run.silent_leader(node, start.at()) {
+            Some((leader, heard)) => words!(
+                "the leader, {leader}, sends {node} nothing between {heard} ms and its timeout at {ms} ms",
+                leader,
+                node,
+                heard = at_ms(heard),
+                ms
+            ),
+            None => {
+                words!("the timeouts are random, and that of {node} now expires first, at {ms} ms", node, ms)
+            }
         });
         Some(account.then(race.or_else(|| Some(run.step(run.rule_in(now.from.1)?)))))
     }
@@ -281,7 +300,12 @@ impl<'a> Pair<'a> {
             Account::of(words!("{message} arrives at {ms} ms instead of {before} ms", message, ms, before));
         let step = run.rule_beside(now.end?).map(|rule| run.step(rule));
         Some(match run.effect_of(fault).filter(|_| times[0] > times[1]) {
-            Some(effect) => effect.first(1).and(Some(arrival)),
+            Some(effect) => {
+                let rule = run
+                    .own_rule(self.before.run, times[0])
+                    .or_else(|| run.own_step(self.before.run, times[0]));
+                effect.first(1).and(Some(rule.map_or(arrival, |rule| Account::of(run.timed_step(rule)))))
+            }
             None => run.despite(Some(fault), times[0], arrival).then(step),
         })
     }
@@ -331,5 +355,24 @@ impl Reading<'_> {
             None => words!("the network loses {what}, which is sent at {ms} ms", what, ms),
         };
         Account::of(clause).blaming(gap.fault())
+    }
+}
+
+impl Run<'_> {
+    fn has_value(&self, message: &Message) -> bool {
+        let word = &self.cluster.spec().messages[usize::from(message.fact.code)];
+        word.args.iter().any(|(_, kind)| *kind == ArgKind::Value)
+    }
+
+    /// The leader at a time and the last arrival of its messages at a node, if no message between them has been lost since.
+    fn silent_leader(&self, node: NodeId, at: Time) -> Option<(NodeId, Time)> {
+        let leads =
+            |leader: &&Tenure| leader.from.0 < at && leader.until.is_none_or(|(until, _)| until >= at);
+        let (leader, trace) = (self.summary.leaders.iter().rfind(leads)?.node, self.cluster.trace());
+        let ends = Sieve::of(&[Kind::Arrive, Kind::Vanish]).at(node);
+        let last =
+            self.record(trace.last(0..trace.after(at), &ends, &mut |_, record| record.peer == leader)?);
+        let is_up = self.stop_of(leader, (last.at(), at)).is_none();
+        (last.kind == Kind::Arrive && is_up).then_some((leader, last.at()))
     }
 }

@@ -74,6 +74,37 @@ impl Run<'_> {
             .or_else(|| reading.longest(wait))
     }
 
+    /// Explains a request by a later round, if the first one that fails for it fails without any fault in the `original` run.
+    pub(super) fn new_failure(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
+        let (wait, first) = (
+            (request.operation.called, request.ended().unwrap_or(self.summary.end)),
+            self.request(request)?.round?,
+        );
+        let [now, before] = [self, original].map(|run| run.read(wait.0, wait.1));
+        let fails_there =
+            |key| before.find(key, false).is_some_and(|round| round.tally().is_some() && !round.is_won());
+        before.failure(before.find(first.key, false)?).filter(|failure| failure.faults.is_empty())?;
+        now.first_failure(wait, &|round| {
+            self.time(round.start) > first.began() && !fails_there(now.key(round))
+        })
+    }
+
+    /// Says that a request is answered so late that a later write comes first.
+    pub(super) fn overtaken(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
+        let (at, before) = (request.ended()?, original.summary.counterpart(request)?.ended()?);
+        let is_between = |one: &&Request| {
+            one.is_write() && one.operation.called > before && one.succeeded().is_some_and(|own| own < at)
+        };
+        let write = self.summary.requests.iter().rfind(is_between)?;
+        let (request, write) = (name(request), name(write));
+        Some(Account::of(words!(
+            "{request} is only answered at {ms} ms, after {write} has taken effect",
+            request,
+            write,
+            ms = at_ms(at)
+        )))
+    }
+
     /// Says why there is no leader yet when a request is sent.
     fn late_start(&self, request: &Request) -> Option<Account> {
         let first = self.summary.leaders.first().filter(|first| first.from.0 > request.operation.called)?;

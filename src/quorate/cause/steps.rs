@@ -81,6 +81,14 @@ impl Run<'_> {
             .collect()
     }
 
+    /// Whether this run takes a step of another run at the same time.
+    pub(super) fn takes(&self, step: &Record) -> bool {
+        let (trace, rules) = (self.cluster.trace(), Sieve::of(&[Kind::Because]).at(step.node));
+        let records =
+            trace.records().partition_point(|record| record.at() < step.at())..trace.after(step.at());
+        trace.first(records, &rules, &mut |_, own| own.says_the_same(step)).is_some()
+    }
+
     /// The step that a node takes in place of one of the `original` run, if it is more than routine.
     fn step_instead(&self, original: &Run<'_>, step: &Record) -> Option<usize> {
         let [now, before] = [self, original].map(|run| {
@@ -168,6 +176,8 @@ impl Run<'_> {
                     || clause.en.contains(&self.step(record).en)
             })
         };
+        let own_rule = || Some(self.timed_step(self.own_rule(original, self.summary.end)?));
+        let is_decided_by = |at: Time| account.round.as_ref().is_some_and(|round| round.ended() < at);
         // An account of several sentences has the mechanism already, except for the timeout that leads to it.
         let (count, is_waiting) =
             (account.clauses.len(), self.summary.requests.iter().any(|one| one.ended().is_none()));
@@ -184,9 +194,13 @@ impl Run<'_> {
             Some(step @ OtherStep::Moved(..)) => account.first(2).after(self.account_of(step, original)),
             Some(step @ OtherStep::New(_)) if count < 2 => account.after(self.account_of(step, original)),
             Some(step @ OtherStep::Changed(..)) if count < 2 => {
-                account.and(Some(self.account_of(step, original)))
+                let consequence = own_rule().filter(|_| count == 0);
+                account.and(Some(self.account_of(step, original))).concluding(consequence)
             }
-            Some(step @ OtherStep::Missing(_)) if count < 2 || count == 2 && is_waiting => {
+            Some(OtherStep::Missing(_)) if count == 0 && own_rule().is_some() => account.then(own_rule()),
+            Some(step @ OtherStep::Missing(old))
+                if (count < 2 || count == 2 && is_waiting) && !is_decided_by(original.time(old)) =>
+            {
                 account.and(Some(self.account_of(step, original)))
             }
             Some(_) | None => account,

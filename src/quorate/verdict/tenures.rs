@@ -32,7 +32,12 @@ pub(super) fn leaders(run: &dyn Cluster) -> Vec<Tenure> {
 /// The periods in which a participant is still in doubt when an outage of its coordinator ends.
 pub(super) fn in_doubt(run: &dyn Cluster, outages: &[Outage]) -> Vec<Tenure> {
     let periods = outages.iter().flat_map(Outage::joined_periods);
-    let blocked = periods.filter(|(.., cause)| matches!(cause, OutageCause::BlockedOnCoordinator(_)));
+    // Without a quorum, no other node can take the place of the coordinator either.
+    let has_coordinator = || run.write_paths().iter().any(|change| change.path.coordinator.is_some());
+    let blocked = periods.filter(|(.., cause)| {
+        matches!(cause, OutageCause::BlockedOnCoordinator(_))
+            || matches!(cause, OutageCause::NoQuorum(_)) && has_coordinator()
+    });
     let ends: Vec<Time> = blocked.map(|(_, until, _)| until).collect();
     let mut all = if ends.is_empty() { Vec::new() } else { in_role(run, &|role, _| role.id == "in-doubt") };
     all.retain(|own| ends.iter().any(|end| own.from.0 < *end && own.until.is_none_or(|(at, _)| at >= *end)));

@@ -34,6 +34,22 @@ test("a setting is answered with its gain and its cost, and a link opens on all 
   await expect(table(other)).toHaveCount(0);
 });
 
+test("the deciding round is shown for both runs, and opens in the Sequence view", async ({ page }) => {
+  await page.goto("./#scenario=raft/in-both");
+  for (let votes = 1; votes < 4; votes += 1) await votesOf(page, "S1").press("ArrowRight");
+  const round = page.getByRole("button", { name: /^Election, term 2/, disabled: false });
+  await expect(round).toContainText(/Original.*3 of 5 ✓.*Yours.*4 of 8, needs 5 ✗/);
+  await expect(page.getByText("Unchanged: no write is lost")).toBeVisible();
+  await round.press("Enter");
+  await expect(page.locator(".sq-view").getByText("Election, term 2").first()).toBeInViewport();
+});
+
+test("the outcome bar tells participants in doubt from a mere outage", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./#scenario=two-phase-commit/both-or-neither");
+  await page.getByRole("slider", { name: "Crash of Coordinator: start" }).press("ArrowLeft");
+  await expect(strip(page)).toHaveAttribute("aria-valuetext", /participants are blocked in doubt/);
+});
+
 test("somebody else's edits do not replace stored ones", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both");
   await votesOf(page, "S2").press("ArrowRight");
