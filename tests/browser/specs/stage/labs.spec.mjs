@@ -58,6 +58,8 @@ test("protocols are compared, and one of them opens beside what is open", { tag:
   const rows = dialog(page).getByRole("row");
   await expect(rows).toHaveCount(3);
   await expect(rows.nth(1)).toContainText("none");
+  await expect(rows.nth(0)).toContainText("Outage time");
+  await expect(rows.nth(1), "the range with other seeds").toContainText(/ms \(.+ – .+\)/);
   await check(page, "the comparison", "dialog");
   await rows.nth(2).getByRole("button", { name: /^Show Paxos side by side/ }).click();
   await expect(dialog(page)).toHaveCount(0);
