@@ -197,10 +197,18 @@ fn a_stuck_ending_names_the_faults_that_last() {
 }
 
 #[test]
+fn a_fault_at_the_last_moment_of_a_large_run_is_named() {
+    let text = narration(json!({"protocol": "raft", "nodes": 3, "duration": 20_000,
+        "clients": [{"think": 5}, {"reads": 100, "start": 19_999, "retry": 1}],
+        "faults": [{"partition": [["S1"], ["S2"]], "from": 20_000}]}));
+    assert_has(text.lines().last().expect("an ending"), "(from 20000 ms on), so there is no quorum");
+}
+
+#[test]
 fn a_recovery_after_more_than_ten_minutes_is_stuck_with_any_client() {
     for clients in [json!([{}]), json!([{"limit": 2}])] {
         let run = summary(json!({"protocol": "mysql-semisync", "nodes": 2, "clients": clients,
-            "faults": [{"crash": "S2", "from": 1000}],
+            "faults": [{"crash": "S2", "from": 1000}, {"slow": {"by": 1}, "from": 2900, "until": 3100}],
             "settings": {"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": 900_000}}));
         assert!(run.is_stuck(), "{clients}");
     }

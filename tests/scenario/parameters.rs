@@ -287,7 +287,7 @@ fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     set(&mut session, Parameter::Start(1), 211_000);
     assert!(
         more(&session).starts_with(
-            "S1 goes down at 211 ms, when it has only 1 of the 3 replies that it needs for “Append b"
+            "S1 goes down at 211 ms, when it has 1 of the 3 replies that it needs for “Append b"
         ),
         "{}",
         more(&session)

@@ -43,10 +43,14 @@ pub fn is_stuck(run: &dyn Cluster, missed: &Stuck) -> bool {
         && (Service::is_pending(run) || Service::of(run) != Service::Serving)
 }
 
-/// Whether no node reaches a quorum once all faults that end have ended.
+/// Whether no node has what it needs at the end of a run, or once the faults of that time have ended.
 fn has_lost_quorum(run: &dyn Cluster) -> bool {
-    let repaired = run.plan().faults.iter().filter_map(|fault| fault.until).fold(run.end(), Time::max);
-    !NodeId::all(run.rule().nodes()).any(|node| reaches_quorum(run, node, repaired))
+    let lasting = run.plan().faults.iter().filter(|fault| fault.lasts_at(run.end()));
+    let repaired = lasting.filter_map(|fault| fault.until).fold(run.end(), Time::max);
+    let needs_quorum = run.write_paths().iter().any(|change| change.path.phases != 0);
+    let can_serve =
+        |node, at| if needs_quorum { reaches_quorum(run, node, at) } else { is_up(run, node, at) };
+    !NodeId::all(run.rule().nodes()).any(|node| can_serve(node, run.end()) || can_serve(node, repaired))
 }
 
 /// The honest nodes that are up at the end of a run, and cut off from a quorum that others have.

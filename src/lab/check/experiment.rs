@@ -87,6 +87,8 @@ pub(super) fn begin(run: &dyn Cluster) -> Check {
         let is_serving = attempt(&mut experiment).await
             || repaired > end && {
                 experiment.advance(repaired).await;
+                let left = (repaired + DEADLINE_MAX).0.saturating_sub(experiment.now.0);
+                experiment.deadline = experiment.deadline.min(Span(left));
                 attempt(&mut experiment).await
             };
         let service = match is_serving {
@@ -152,7 +154,7 @@ impl Experiment {
         // A request may have to try every node. The verdict is about the cluster, so the unluckiest client has time for that.
         let usual = ClientPlan::default().retry.0;
         let retry = plan.clients.iter().map(|client| client.retry.0).fold(usual, u64::max);
-        let in_vain = if outside > 0 { outside as u64 + u64::from(FAILURES_MAX) } else { 0 };
+        let in_vain = if outside > 0 { outside as u64 + u64::from(FAILURES_MAX) + 1 } else { 0 };
         let search = (usual * run.rule().nodes().min(8) as u64).max(retry * in_vain);
         let deadline = Span(own.0 + plan.asking(false).0 + search).min(DEADLINE_MAX);
         // A deadline out of all proportion to the run is not worth the full effort.

@@ -55,19 +55,25 @@ impl<'a> Reach<'a> {
         self.receivers(node).iter().filter(|other| self.is_open(*other, node)).collect()
     }
 
-    /// Those of them whose replies come soon.
+    /// Those of them whose replies take less than some time.
     #[must_use]
-    pub fn prompt_peers(self, node: NodeId) -> NodeSet {
-        self.peers(node).iter().filter(|peer| *peer == node || self.round_trip(node, *peer) < SLOW).collect()
+    pub fn peers_within(self, node: NodeId, time: Span) -> NodeSet {
+        self.peers(node).iter().filter(|peer| *peer == node || self.round_trip(node, *peer) < time).collect()
     }
 
-    /// The longest round trip between one of some nodes and its peers, if that is slow.
+    /// The lengths of the round trips between peers that are slow, the shortest first.
     #[must_use]
-    pub fn slow_round_trip(self, nodes: NodeSet) -> Option<Span> {
+    pub fn slow_round_trips(self) -> Vec<Span> {
         let of_node = |node| {
-            self.peers(node).minus(NodeSet::only(node)).iter().map(move |peer| self.round_trip(node, peer))
+            self.peers(node)
+                .iter()
+                .filter(move |peer| *peer > node)
+                .map(move |peer| self.round_trip(node, peer))
         };
-        nodes.iter().flat_map(of_node).max().filter(|slowest| *slowest >= SLOW)
+        let mut slow = Vec::from_iter(self.up.iter().flat_map(of_node).filter(|time| *time >= SLOW));
+        slow.sort_by_cached_key(|time| time.0);
+        slow.dedup();
+        slow
     }
 
     /// The time for a message to another node and its reply, with slow links and resent packets. It is seldom exceeded.

@@ -38,8 +38,11 @@ impl Suspicion {
         self.has_failed_write |= !is_read(op);
         let failures = self.failures.entry(node).or_default();
         *failures = failures.saturating_add(1);
+        let is_first_time = *failures == FAILURES_MAX;
         if self.untried.is_empty() && self.suspects(node) {
-            self.untried = NodeSet::full(nodes.into());
+            // The nodes at which it has failed count as tried, but only once: one of them may have become the leader since.
+            let tried = self.failures.keys().copied().filter(|_| is_first_time).collect();
+            self.untried = NodeSet::full(nodes.into()).minus(tried);
         }
         self.untried = self.untried.minus(NodeSet::only(node));
     }

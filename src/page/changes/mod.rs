@@ -7,6 +7,7 @@ mod round;
 
 use crate::host::{Host, PanelProps};
 use crate::timeline::strip::nearest_change;
+use quorate::cause::Cause;
 use quorate::explain::{Effect, Row};
 use quorate::model::{Lang, Text};
 use yew::prelude::*;
@@ -63,7 +64,7 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
                 <th scope="row">{ row.label }</th>
                 <td>{ original }</td>
                 <td><b key={edited.clone()}>{ &edited }</b></td>
-                <td>{ effect }</td>
+                <td title={row.is_luck.then(|| text!("The difference disappears with other seeds.").get(lang))}>{ effect }</td>
             </tr>
         }
     };
@@ -72,9 +73,11 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         move |_| is_unfolded.set(!*is_unfolded)
     };
     let rows = changed.comparison.rows(lang);
+    // After the first answer, the previous one keeps its room, so that the table does not move twice.
+    let is_first = changed.is_pending && *changed.cause == Cause::default();
     html! {
         <div class={classes!("changes-table", is_unfolded.then_some("unfolded"), rows.is_empty().then_some("no-rows"))}>
-            <div class="deciding-room" aria-busy={changed.is_pending.to_string()}>{ for round::round(host, &changed, lang) }</div>
+            <div class={classes!("deciding-room", is_first.then_some("reserved"))} aria-busy={changed.is_pending.to_string()}>{ for round::round(host, &changed, lang) }</div>
             <table aria-label={TITLE.get(lang)} onclick={toggle}>
                 <thead>
                     <tr>

@@ -45,8 +45,10 @@ fn row(host: &Host, name: Text, bar: Option<&VotesBar>, main: &VotesBar, lang: L
     let note = Some(bar.note.get(lang)).filter(|note| !note.is_empty());
     // Another node may ask in the other run.
     let asker = (bar.asker != main.asker).then(|| format!("{}{}", host.name(bar.asker), lang.marks().colon));
-    let result = asker.unwrap_or_default()
-        + &host.named(&note.map_or(bar.summary.get(lang).to_owned(), |note| format!("✓ {note}")));
+    let result = host.named(&note.map_or(bar.summary.get(lang).to_owned(), |note| format!("✓ {note}")));
+    // A round that is still open at the end of the run has not got its votes either.
+    let mark = if bar.is_won || result.ends_with('✗') { "" } else { " ✗" };
+    let result = asker.unwrap_or_default() + &result + mark;
     html! {
         <>
             <span>{ name.get(lang) }</span>

@@ -230,8 +230,10 @@ fn cells(
     // A run knows from its start which checks do not apply.
     let skipped = if plan.rule.liars().is_empty() { 0 } else { scenario.run().undecided().len() };
     let broken = (words::findings::with_count(words::AND_UNCHECKED, broken.0, skipped, lang), broken.1);
-    let [own, least, most] = [downtime.own, downtime.range.0, downtime.range.1].map(words::span);
-    let away = if least == most { own } else { format!("{own} ({least} – {most})") };
+    let [own, least, most] =
+        [downtime.own, downtime.range.0, downtime.range.1].map(|us| (us + 500) / 1_000 * 1_000);
+    let range = if least == most { String::new() } else { format!(" ({})", words::span_range(least, most)) };
+    let away = words::span(own) + &range;
     vec![
         (format!("{} / {}", number(figures.answered), number(figures.asked)), ""),
         (number(figures.refused), if figures.refused > 0 { "later" } else { "" }),

@@ -257,7 +257,18 @@ impl Protocol for Vote {
         let participants: NodeSet =
             config.all().iter().filter(is_needed).filter(|_| supporters != config.all()).collect();
         let voters = if passes(supporters) && participants != supporters { supporters } else { config.all() };
-        WritePath { may_vote_no: true, voters, participants, ..WritePath::QUORUM }
+        // The fewest objectors that can rule a motion out are the heaviest.
+        let mut heaviest = Vec::from_iter(config.objectors.iter().filter(|_| !passes(supporters)));
+        heaviest.sort_by_cached_key(|node| u64::MAX - u64::from(config.rule.weight_of(*node).0));
+        let left = |count: &usize| config.all().minus(heaviest[..*count].iter().copied().collect());
+        let needed = (0..heaviest.len()).take_while(|count| passes(left(count))).count();
+        WritePath {
+            may_vote_no: true,
+            voters,
+            participants,
+            replicas: (config.objectors, needed as u8),
+            ..WritePath::QUORUM
+        }
     }
 
     fn inspect(&self) -> Inspection<'_> {

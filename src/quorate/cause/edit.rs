@@ -17,6 +17,14 @@ use crate::verdict::{Outage, Request, RunResult, Tenure};
 const SENTENCES_MAX: usize = 3;
 
 impl Cause {
+    /// The event in which a proposer fixes the value that a run chooses.
+    pub(crate) fn fixing_event(scenario: &Scenario, run: &dyn Cluster) -> Option<u32> {
+        let run = Run::new(scenario, run);
+        let Some((RunResult::Chosen(_), at)) = run.summary.result else { return None };
+        let end = run.read_around(at).fixing_round(at)?.tally()?.end?;
+        Some(run.cluster.trace().event_of(end))
+    }
+
     /// Explains a comparison without the original run, which would take too long to compute again.
     pub(crate) fn of_edited(comparison: &Comparison, scenario: &Scenario, run: &dyn Cluster) -> Self {
         let run = Run::new(scenario, run);
@@ -271,7 +279,10 @@ impl Run<'_> {
         let step = rule.map(|rule| Account::of(run.timed_step(rule)));
         let parting = rule
             .and_then(|rule| pair.other_arrival(trace.event_of(rule), is_of_original))
-            .or_else(|| pair.parting(None));
+            .or_else(|| pair.parting(None))
+            .or_else(|| {
+                Some(self.account_of(self.other_step(original, self.changed(original, &[])?.from)?, original))
+            });
         match is_of_original {
             true => Some(
                 parting.unwrap_or_default().without_original().first(2).and(step.map(Account::of_original)),

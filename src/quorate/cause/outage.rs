@@ -35,7 +35,9 @@ impl<'a> Run<'a> {
             let disturbed =
                 self.summary.requests.iter().rev().filter(|one| one.is_disturbed()).take(ROUNDS_MAX);
             let failing = || disturbed.filter_map(|one| self.request(one)).find(is_lasting);
-            return self.continued().or_else(failing).or_else(|| self.missed_deadline(period));
+            let last = Period { from: period.until, ..*period };
+            let lack = || self.lack(&last, &self.faults_at_start(&last));
+            return self.continued().or_else(lack).or_else(failing).or_else(|| self.missed_deadline(period));
         }
         let period = &self.lasting_part(period);
         let (origin, mut faults) = self.faults_behind(outage, period);
@@ -101,19 +103,28 @@ impl<'a> Run<'a> {
         later.filter(|later| !self.faults_at_start(later).is_empty()).unwrap_or(*period)
     }
 
-    /// Says that a fault makes the links too slow for a quorum in a period without a leader.
+    /// Says that the links are too slow for a quorum in a period without a leader, and names the fault if one is to blame.
     fn slow_links(&self, period: &Period) -> Option<Account> {
-        let state = Connectivity::at(self.cluster, true, period.from);
-        let cause = state
-            .hindrance(&self.summary.shards)
-            .filter(|cause| matches!(cause, OutageCause::SlowLinks(_)))?;
-        let mut faults = self.cluster.plan().faults.iter().enumerate();
-        let (_, fault) = faults.find(|(index, fault)| {
-            fault.lasts_at(period.from)
-                && state.clone().without(*index).hindrance(&self.summary.shards).is_none()
-        })?;
-        let cause = Words::each(|lang| explain::cause(cause, lang));
-        Some(Account::of(words!("{states}, so {cause}", states = self.state(fault), cause)).blaming([fault]))
+        let (faults, shards) = (&self.cluster.plan().faults, &self.summary.shards);
+        let starts =
+            faults.iter().map(|fault| fault.from).filter(|at| (period.from..period.until).contains(at));
+        let (at, state, cause) =
+            [period.from].into_iter().chain(starts).take(FAULTS_MAX.0).find_map(|at| {
+                let state = Connectivity::at(self.cluster, true, at);
+                let cause =
+                    state.hindrance(shards).filter(|cause| matches!(cause, OutageCause::SlowLinks(_)))?;
+                Some((at, state, Words::each(|lang| explain::cause(cause, lang))))
+            })?;
+        let is_to_blame = |(index, fault): &(usize, &Fault)| {
+            fault.lasts_at(at) && state.clone().without(*index).hindrance(shards).is_none()
+        };
+        Some(match faults.iter().enumerate().find(is_to_blame) {
+            Some((_, fault)) => {
+                Account::of(words!("{states}, so {cause}", states = self.state(fault), cause))
+                    .blaming([fault])
+            }
+            None => Account::of(cause),
+        })
     }
 
     /// Explains the outage in which the run ends if it continues without new faults.

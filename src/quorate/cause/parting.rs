@@ -85,8 +85,13 @@ impl<'a> Pair<'a> {
             self.before
                 .twin(&self.now, message)
                 .filter(|twin| twin.loss(original.cluster.trace()).is_none())?;
-            let shown = message.round.and_then(|round| self.now.shown(&self.now.all.rounds[round]));
-            Some(Account { round: shown, ..self.now.stopped(message, gap) })
+            // While the fault lasts, the later round shows the missing value best.
+            let lasts = gap.fault().is_some_and(|fault| fault.lasts_at(self.now.period(round).0));
+            let shown = if lasts { Some(round) } else { message.round.map(|own| &self.now.all.rounds[own]) };
+            Some(Account {
+                round: shown.and_then(|round| self.now.shown(round)),
+                ..self.now.stopped(message, gap)
+            })
         })
     }
 

@@ -220,7 +220,7 @@ impl Run<'_> {
         })
     }
 
-    /// Explains the period of an outage that takes most of a request's wait.
+    /// Explains the period of an outage that takes most of a request's wait. An imminent one is itself explained by requests.
     fn outage_during(&self, request: &Request) -> Option<Account> {
         let (from, until) = self.wait(request);
         let shared = |period: &Period| period.until.min(until).0.saturating_sub(period.from.max(from).0);
@@ -228,6 +228,7 @@ impl Run<'_> {
             .summary
             .outages
             .iter()
+            .filter(|outage| !outage.is_imminent())
             .flat_map(Period::all)
             .filter(|period| shared(period) > 0)
             .max_by_key(shared)?;

@@ -227,6 +227,8 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
     match (by_failures, by_successes) {
         (Ordering::Greater, _) | (Ordering::Equal, Ordering::Greater) => Effect::Worse,
         (Ordering::Less, Ordering::Greater) | (Ordering::Equal, Ordering::Equal) => Effect::Neither,
+        // The row shows the first tries, and fewer of those are no gain.
+        (Ordering::Less, _) if now < before => Effect::Neither,
         (Ordering::Less, _) | (Ordering::Equal, Ordering::Less) => Effect::Better,
     }
 }
@@ -332,6 +334,7 @@ fn main_gain<'a>(
         (Fact::Outage(before), Fact::Outage(now)) => {
             before.map(|(length, _)| ms(length)) != now.map(|(length, _)| ms(length))
         }
+        (Fact::InDoubt(before), Fact::InDoubt(now)) => before != now,
         (before, now) if aspect.topic() == Topic::Safety => before.is_alarming() && !now.is_alarming(),
         (before, now) => {
             matches!(aspect.topic(), Topic::Requests | Topic::Tolerance | Topic::QuorumSize) && before != now

@@ -101,13 +101,13 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option
                     ms = at.as_ms()
                 )
             }
-            Intervention::Deliver { at, .. } => {
-                said!(lang, "{message} is delivered manually at {ms} ms.", message, ms = at.as_ms())
+            Intervention::Deliver { .. } => {
+                said!(lang, "{message} is delivered manually at {ms} ms.", message, ms = end?.as_ms())
             }
-            Intervention::Hold { until: Some(until), .. } => {
+            Intervention::Hold { until: Some(until), .. } if end.is_none_or(|end| end >= until) => {
                 said!(lang, "{message} is held back until {ms} ms.", message, ms = until.as_ms())
             }
-            Intervention::Hold { until: None, .. } => {
+            Intervention::Hold { .. } => {
                 said!(lang, "{message} is held back.", message)
             }
             Intervention::Delay { by, .. } => {

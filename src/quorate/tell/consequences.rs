@@ -23,7 +23,7 @@ const LOSSES_MAX: usize = 20;
 const REPEATS_MAX: usize = 100;
 
 /// Returns the stops for the consequences. `existing` has the stops that the run has anyway.
-pub(super) fn stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
+pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
     let Some(summary) = RunSummary::finished(run) else { return Vec::new() };
     let mut events: Vec<u32> = Vec::new();
     for outage in outages(&summary) {
@@ -38,14 +38,17 @@ pub(super) fn stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
             .filter(|tenure| tenure.from.0 > Time(0))
             .map(|tenure| tenure.from.1),
     );
+    events.extend(Cause::fixing_event(scenario, run));
     // Without the release, the next holder would seem to share the lock.
     let holders =
         summary.lock_holders.iter().filter(|tenure| existing.iter().any(|stop| stop.event == tenure.from.1));
     let ends = holders.filter_map(|tenure| Some((tenure.node, tenure.until?.1)));
     // A lease that expires unnoticed has no event of its own.
     events.extend(
-        ends.filter(|(node, event)| run.trace().event(*event).iter().any(|own| own.node == *node))
-            .map(|(_, event)| event),
+        ends.filter(|(node, event)| {
+            main_record(*event, run).is_some_and(|(_, own)| own.node == *node && is_narrated(own, run))
+        })
+        .map(|(_, event)| event),
     );
     let steps = run.violations().iter().map(|violation| violation.event);
     events.extend(
@@ -315,7 +318,8 @@ pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn C
     let cause = Cause::of_outage(scenario, run, summary.end).map(|cause| cause.text(lang));
     // Averaging, and a protocol that has decided, have no writes and thus no outage.
     let missed = || Some(summary.missed_deadline.as_ref().filter(|_| summary.is_stuck())?.sentence(lang));
-    caption.small = cause.or_else(missed).unwrap_or_default();
+    // The result of a goal is told without technical terms, which a cause cannot do.
+    caption.small = cause.or_else(missed).filter(|_| scenario.goals().next().is_none()).unwrap_or_default();
     if summary.verdict.failure().is_some() {
         caption.mood = Mood::Broken;
     }

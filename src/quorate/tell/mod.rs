@@ -52,7 +52,7 @@ struct Later {
     plain: fn(usize, &Scenario, &dyn Cluster, Lang) -> Option<Caption>,
     plain_outages: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
     record: fn(&mut Caption, usize, &Scenario, &dyn Cluster, Lang),
-    consequences: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
+    consequences: fn(&Scenario, &dyn Cluster, &[Stop]) -> Vec<Stop>,
     ending: fn(&mut Caption, &Scenario, &dyn Cluster, Lang),
     acts: fn(&dyn Cluster) -> Vec<Stop>,
     missed: fn(&Stuck, &dyn Cluster, Lang) -> Caption,
@@ -173,7 +173,8 @@ impl Tale {
                 events(run, first, Notice::Step, 1).into_iter().filter(|stop| !notable.contains(stop)),
             );
         }
-        let consequences = LATER.get().map(|later| (later.consequences)(run, &own)).unwrap_or_default();
+        let consequences =
+            LATER.get().map(|later| (later.consequences)(scenario, run, &own)).unwrap_or_default();
         let (ending, consequences): (Vec<_>, _) =
             consequences.into_iter().partition(|stop| stop.said == Said::End);
         for stop in consequences.into_iter().filter(|stop| stop.event > first || is_start) {

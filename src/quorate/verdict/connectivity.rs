@@ -1,6 +1,6 @@
 //! Follows the roles and links of a run, and says whether a shard could acknowledge a write at a moment.
 
-use crate::model::{Manner, NodeId, NodeSet, OutageCause, Rule, Time, WritePath};
+use crate::model::{Manner, NodeId, NodeSet, OutageCause, Rule, Span, Time, WritePath};
 use crate::sim::{Cluster, Detail, Kind, PathChange, Reach, Record, Weather};
 
 /// The loss from which the links can explain that writes keep timing out, in parts per million.
@@ -172,22 +172,24 @@ impl<'a> Connectivity<'a> {
             Some(OutageCause::ShardsApart)
         } else if !writers.is_empty() && writers.iter().all(is_orphaned) {
             Some(OutageCause::ControllerUnreachable)
-        } else if let Some(round_trip) =
-            reach.slow_round_trip(reach.up).filter(|_| self.needs_slow_links(shards))
-        {
+        } else if let Some(round_trip) = self.slowest_needed(shards) {
             Some(OutageCause::SlowLinks(round_trip))
         } else {
             (reach.loss_ppm() >= LOSSY).then(|| OutageCause::LossyLinks(reach.loss_ppm()))
         }
     }
 
-    /// Whether a shard would lack something, or something else, if the slow links were cut.
-    fn needs_slow_links(&self, shards: &[NodeSet]) -> bool {
-        let (reach, mut prompt) = (Reach::new(self.run.plan(), &self.faults), self.clone());
-        NodeId::all(self.nodes.len())
-            .zip(&mut prompt.nodes)
-            .for_each(|(id, node)| node.reach = reach.prompt_peers(id));
-        shards.iter().any(|shard| prompt.outage(*shard) != self.outage(*shard))
+    /// The longest of the slow round trips without which a shard would lack something, or something else.
+    fn slowest_needed(&self, shards: &[NodeSet]) -> Option<Span> {
+        let reach = Reach::new(self.run.plan(), &self.faults);
+        let is_needed = |time: &Span| {
+            let mut faster = self.clone();
+            let nodes = NodeId::all(self.nodes.len()).zip(&mut faster.nodes);
+            nodes.for_each(|(id, node)| node.reach = reach.peers_within(id, *time));
+            shards.iter().any(|shard| faster.outage(*shard) != self.outage(*shard))
+        };
+        let slow = reach.slow_round_trips();
+        slow[..slow.partition_point(is_needed)].last().copied()
     }
 
     /// Whether the links between a node and all of the `others` are cut.

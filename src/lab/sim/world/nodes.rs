@@ -81,7 +81,7 @@ impl<P: Protocol> Nodes for World<P> {
     }
 
     fn slow_round_trip(&self) -> Option<crate::model::Span> {
-        self.reach().slow_round_trip(self.up())
+        self.reach().slow_round_trips().pop()
     }
 
     fn are_together(&self) -> bool {

@@ -17,6 +17,8 @@ use yew::{MouseEvent, NodeRef};
 const PAUSE: (f64, f64) = (80.0, 4.0);
 /// The distance from an end within which the strip is at that end, in px.
 const NEAR: f64 = 2.0;
+/// The room before the first step of a round that has its heading, in px.
+const LEAD: f64 = 60.0;
 
 /// All that a layout depends on.
 #[derive(PartialEq)]
@@ -134,9 +136,9 @@ impl Strip {
         let inputs = self.inputs(session, props);
         let is_other_run = known.is_none_or(|known| known.scenario != inputs.scenario);
         self.chosen = self.chosen.filter(|_| !is_other_run);
-        if props.side == session.focus()
-            && let Some(start) = props.host.state::<WantedRound>().0.take()
-        {
+        let wanted_round =
+            (props.side == session.focus()).then(|| props.host.state::<WantedRound>().0.take()).flatten();
+        if let Some(start) = wanted_round {
             (self.chosen, self.start) = (Some(Target::Round(start)), None);
         }
         let inputs = Inputs { chosen: self.chosen, start: self.start, ..inputs };
@@ -170,6 +172,12 @@ impl Strip {
         }
         let (viewport, end) = self.extent();
         self.position = if self.is_following() { end } else { self.position.clamp(0.0, end) };
+        // A round that is longer than the viewport is shown from its start.
+        let from_start = self.sequence().zip(wanted_round).and_then(|(sequence, start)| {
+            let position = (sequence.position_of(start)? - sequence.margin() - LEAD).max(0.0);
+            (position < self.position).then(|| (Some(sequence.first_record()), position))
+        });
+        (self.start, self.position) = from_start.unwrap_or((self.start, self.position));
         let wanted = (self.page(), sight.message);
         if let Some(sequence) = self.sequence().filter(|_| self.drawn != Some(wanted)) {
             let page = f64::from(wanted.0);

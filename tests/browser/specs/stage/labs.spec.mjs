@@ -59,7 +59,7 @@ test("protocols are compared, and one of them opens beside what is open", { tag:
   await expect(rows).toHaveCount(3);
   await expect(rows.nth(1)).toContainText("none");
   await expect(rows.nth(0)).toContainText("Outage time");
-  await expect(rows.nth(1), "the range with other seeds").toContainText(/ms \(.+ – .+\)/);
+  await expect(rows.nth(1), "the range with other seeds").toContainText(/s \([\d.]+–[\d.]+ m?s\)/);
   await check(page, "the comparison", "dialog");
   await rows.nth(2).getByRole("button", { name: /^Show Paxos side by side/ }).click();
   await expect(dialog(page)).toHaveCount(0);
