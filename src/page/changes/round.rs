@@ -66,7 +66,7 @@ fn share(host: &Host, share: &Share, is_named: bool, lang: Lang) -> Html {
         Answer::Down => text!("down"),
         Answer::Cut => text!("cut off"),
         Answer::Lost => text!("lost"),
-        _ => text!("no reply"),
+        Answer::Waiting | _ => text!("no reply"),
     };
     let (name, note) = (host.name(share.node), host.named(share.note.get(lang)));
     let is_obstacle = !matches!(share.answer, Answer::Yes | Answer::Late | Answer::Waiting);

@@ -122,10 +122,8 @@ impl<'a> Reading<'a> {
             false => message.to == voter,
         });
         let lost = own.clone().rev().find_map(|message| run.loss_of(message, is_reply(message)));
-        let reply = own
-            .clone()
-            .filter(|message| is_reply(message) && message.loss(run.cluster.trace()).is_none())
-            .next_back();
+        let reply =
+            own.clone().rfind(|message| is_reply(message) && message.loss(run.cluster.trace()).is_none());
         let stop = run.stop_of(voter, period).map(Gap::Stopped);
         let late = |message: &Message| {
             let delay = own.clone().find_map(|one| run.delay_of(one.from, one.to, run.time(one.sent)));

@@ -61,16 +61,17 @@ impl Comparison {
         let clause = |aspect: &Difference| {
             let value = cell(&aspect.edited, run, lang);
             (cell(&aspect.original, &self.original, lang) == value).then_some(())?;
-            Some(match &aspect.edited {
-                Fact::Violation(None) if value == said!(lang, "holds") => said!(lang, "safety holds"),
-                Fact::Violation(None) => said!(lang, "safety: {value}", value),
-                Fact::Lost(lost) if lost.is_empty() && run.detects_loss && !run.requests.is_empty() => {
-                    said!(lang, "no write is lost")
-                }
-                Fact::Stuck(Some(false)) => said!(lang, "not stuck"),
-                fact if fact.is_alarming() => fact.label(lang),
-                _ => return None,
-            })
+            let fact = &aspect.edited;
+            if *fact == Fact::Violation(None) {
+                let holds = value == said!(lang, "holds");
+                Some(if holds { said!(lang, "safety holds") } else { said!(lang, "safety: {value}", value) })
+            } else if matches!(fact, Fact::Lost(lost) if lost.is_empty()) {
+                (run.detects_loss && !run.requests.is_empty()).then(|| said!(lang, "no write is lost"))
+            } else if *fact == Fact::Stuck(Some(false)) {
+                Some(said!(lang, "not stuck"))
+            } else {
+                fact.is_alarming().then(|| fact.label(lang))
+            }
         };
         let clauses: Vec<String> = self.aspects.iter().filter_map(clause).collect();
         let facts = clauses.join(lang.marks().semicolon);
@@ -85,14 +86,13 @@ impl Comparison {
     fn has_row(&self, aspect: &Difference) -> bool {
         let counts = [&self.original, &self.edited].map(|run| run.outages.len());
         let is_clear = !is_alike(&aspect.original, &aspect.edited);
-        match aspect.edited {
-            _ if self.is_in_headline(aspect) => true,
-            Fact::Downtime(_) => is_clear && counts.iter().any(|count| *count > 1) && !counts.contains(&0),
-            Fact::StartUp(_) => is_clear,
-            ref fact => {
-                !matches!(fact, Fact::Point(..) | Fact::EndsInOutage(_) | Fact::Latency(_) | Fact::Leaders(_))
-            }
-        }
+        let has_several = counts.iter().any(|count| *count > 1) && !counts.contains(&0);
+        let is_detail = matches!(
+            aspect.edited,
+            Fact::Point(..) | Fact::EndsInOutage(_) | Fact::Latency(_) | Fact::Leaders(_)
+        ) || matches!(aspect.edited, Fact::Downtime(_)) && !(is_clear && has_several)
+            || matches!(aspect.edited, Fact::StartUp(_)) && !is_clear;
+        self.is_in_headline(aspect) || !is_detail
     }
 }
 
