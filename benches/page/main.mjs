@@ -18,7 +18,7 @@ import { lines } from "./report.mjs";
 import { PORT } from "./scenarios.mjs";
 import { scripts } from "./scripts.mjs";
 import { strips } from "./strips.mjs";
-import { actions, large } from "./tasks.mjs";
+import { actions, large, stuck } from "./tasks.mjs";
 import { browser } from "./visit.mjs";
 import { serve } from "../../tests/browser/support/server.mjs";
 import { packed } from "../../tests/browser/support/weight.mjs";
@@ -42,6 +42,7 @@ const PARTS = {
   clusters: atEachSpeed(clusters),
   scripts: atEachSpeed(scripts),
   actions: atEachSpeed(actions),
+  stuck: atEachSpeed(stuck),
   large: atEachSpeed(large),
   ...(process.platform === "linux" ? { memory, article, hour } : {}),
 };

@@ -21,6 +21,11 @@ export const DRAGGED = link({
   protocol: "raft", nodes: 5, duration: 5_000, start: 2_500, clients: [{ every: 50 }],
   faults: [{ crash: "S1", from: 2_000, until: 2_800 }],
 });
+// No side has a quorum, so the recovery check after each edit takes all of its steps.
+export const STUCK = link({
+  protocol: "pbft", nodes: 25, duration: 1_000,
+  faults: [{ partition: [list(12, (place) => `S${place + 1}`)], from: 300 }],
+});
 // It stops at the limit of 1,500,000 events.
 const LONG = { protocol: "raft", nodes: 5, duration: 600_000, clients: [{ every: 4 }] };
 export const LONGEST = link(LONG);

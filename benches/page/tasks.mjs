@@ -1,7 +1,7 @@
 // The longest task of each thing that a person does.
 
 import { say, saySpread, slowed } from "./report.mjs";
-import { LARGE, ORDINARY } from "./tours.mjs";
+import { LARGE, ORDINARY, STUCK } from "./tours.mjs";
 import { cause, tasks } from "./trace.mjs";
 import { computed, traced, visit } from "./visit.mjs";
 
@@ -26,6 +26,11 @@ async function longestTasks(tours, times, budget) {
 
 export async function actions({ times }) {
   saySpread(slowed("an action in an ordinary run: longest task", times), await longestTasks(ORDINARY, times), times > 1 ? undefined : 200);
+}
+
+/** @param {{times: number}} options */
+export async function stuck({ times }) {
+  await longestTasks(STUCK, times);
 }
 
 export async function large({ times }) {

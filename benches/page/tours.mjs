@@ -141,6 +141,9 @@ export const ORDINARY = {
   },
 };
 
+/** Edits after which the recovery check has much to do. */
+export const STUCK = { "25 PBFT nodes without a quorum": { open: go(runs.STUCK), fault, undo, weight } };
+
 /** Runs and documents at their limits. */
 export const LARGE = {
   "101 nodes": { open: go(runs.WIDEST), play, ...TABS, picture, "a node": node, weight, undo, fault, ...LOOKS, watch },

@@ -77,9 +77,11 @@ struct Lacking {
 /// The groups of nodes that decide together: a single one of all nodes, unless shards
 /// are replicated by groups.
 pub(super) fn groups(nodes: usize, group_of: &dyn Fn(NodeId) -> NodeSet) -> Vec<NodeSet> {
-    let mut groups: Vec<NodeSet> = NodeId::all(nodes).map(group_of).collect();
-    groups.dedup();
-    groups.retain(|group| !group.is_empty());
+    let mut groups: Vec<NodeSet> = Vec::new();
+    // A twin comes after all other nodes, and is in the group of its original.
+    for group in NodeId::all(nodes).map(group_of).filter(|group| !group.is_empty()) {
+        groups.extend(Some(group).filter(|group| !groups.contains(group)));
+    }
     if groups.is_empty() { vec![NodeSet::full(nodes)] } else { groups }
 }
 

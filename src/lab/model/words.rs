@@ -431,13 +431,19 @@ impl RuleWord {
     /// named only once.
     #[must_use]
     pub fn sentence(&self, me: NodeId, fact: &Fact, lang: Lang) -> String {
-        self.sentence_about(me, fact, None, lang)
+        self.sentence_about(me, fact, &[], lang)
     }
 
-    /// The same with a `command` in place of its fact `value`, which only a write has.
+    /// The same with `commands` in place of the facts with these names, whose value only a write has.
     #[doc(hidden)]
     #[must_use]
-    pub fn sentence_about(&self, me: NodeId, fact: &Fact, command: Option<super::Op>, lang: Lang) -> String {
+    pub fn sentence_about(
+        &self,
+        me: NodeId,
+        fact: &Fact,
+        commands: &[(&str, super::Op)],
+        lang: Lang,
+    ) -> String {
         let text = self.text.get(lang);
         let own = Arg::Packed(NodeId::KIND, me.pack());
         let named = text.find("{me}").unwrap_or(text.len());
@@ -445,8 +451,8 @@ impl RuleWord {
         let value = |name: &str| {
             if name == "me" {
                 return Some(own);
-            } else if let Some(command) = command.filter(|_| name == "value") {
-                return Some(Arg::Op(command));
+            } else if let Some((_, command)) = commands.iter().find(|(own, _)| *own == name) {
+                return Some(Arg::Op(*command));
             }
             let place = self.args.iter().position(|(known, _)| *known == name)?;
             let arg = Arg::Packed(self.args[place].1, fact.args[place]);

@@ -1,7 +1,7 @@
 //! Puts a round into words: what became of the missing votes, and what the asker did.
 
 use super::bar::Shown;
-use super::run::{Reading, Run, at_ms, during, joined, nodes};
+use super::run::{Reading, Run, at_ms, during, ends_before, joined, nodes};
 use super::votes::Gap;
 use crate::explain::{impairment, ms};
 use crate::model::rounds::Needs;
@@ -79,8 +79,11 @@ impl Account {
 
     /// Whether it names a fault, with its times.
     pub(super) fn names(&self, fault: &Fault) -> bool {
-        let times = during(Words::default(), fault);
-        self.faults.contains(fault) || self.clauses.iter().any(|clause| clause.en.contains(&times.en))
+        self.faults.contains(fault) || self.quotes(&during(Words::default(), fault))
+    }
+
+    pub(super) fn quotes(&self, words: &Words) -> bool {
+        self.clauses.iter().any(|clause| clause.en.contains(&words.en))
     }
 
     /// Keeps the first sentences.
@@ -120,11 +123,15 @@ impl Run<'_> {
     /// Relates an account of what happens at a time to a fault that used to prevent it.
     pub(super) fn despite(&self, fault: Option<&Fault>, at: Time, mut account: Account) -> Account {
         let (Some(fault), Some(clause)) = (fault, account.clauses.first_mut()) else { return account };
-        let (event, dated) = (std::mem::take(clause), self.dated(fault));
-        *clause = match fault.until {
-            _ if at <= fault.from => words!("{event}, before {fault}", event, fault = dated),
-            Some(until) if until <= at => words!("{fault} ends early enough: {event}", event, fault = dated),
-            Some(_) | None => words!("{event}, despite {fault}", event, fault = dated),
+        let (event, dated, old) = (std::mem::take(clause), self.dated(fault), self.former_self(fault));
+        *clause = if at <= fault.from {
+            words!("{event}, before {fault}", event, fault = dated)
+        } else if !fault.lasts_at(at) && old.is_some_and(|old| ends_before(fault, old)) {
+            words!("{fault} ends early enough: {event}", event, fault = dated)
+        } else if old.is_some_and(|old| old.from < fault.from) {
+            words!("{fault} begins late enough: {event}", event, fault = dated)
+        } else {
+            event
         };
         account
     }
@@ -158,10 +165,13 @@ impl Run<'_> {
             }
             Gap::Dropped(is_reply) => words!("{message} is dropped manually", message = message(is_reply)),
             Gap::Lost(is_reply) => words!("the network loses {message}", message = message(is_reply)),
+            Gap::OtherValue(_) => words!("the vote of {who} is for something else", who),
             Gap::Refused(_) if voters.len() == 1 => words!("{who} says no", who),
             Gap::Refused(_) => words!("{who} say no", who),
             Gap::Late(.., Some(fault)) => {
-                words!("{fault} holds back {message}", fault = self.dated(fault), message = message(true))
+                let is_reply =
+                    !matches!(fault.kind, FaultKind::Slow { from, .. } if from.and(voters).is_empty());
+                words!("{fault} holds back {message}", fault = self.dated(fault), message = message(is_reply))
             }
             Gap::Silent => words!("no vote comes from {who}", who),
             Gap::Late(.., None) | Gap::Pending => return None,
@@ -181,6 +191,7 @@ impl Reading<'_> {
         for (node, gap) in gaps {
             let gap = match *gap {
                 Gap::Refused(_) => Gap::Refused(None),
+                Gap::OtherValue(_) => Gap::OtherValue(None),
                 Gap::Late(.., fault) => Gap::Late(Span(0), true, fault),
                 Gap::Blocked(fault, _) if round.has_broadcast_votes() => Gap::Blocked(fault, true),
                 Gap::Blocked(fault, is_reply)
@@ -257,10 +268,14 @@ impl Reading<'_> {
         if round.kind?.needs == Needs::Component && is_refused {
             conclusion()
         } else if is_hopeless {
-            // A refusal makes no difference if the other votes that are missing are too many already.
-            let others =
-                Vec::from_iter(of_voters.iter().filter(|(_, gap)| !matches!(gap, Gap::Refused(_))).copied());
-            self.shortfall(round, tally, if rules_out(&others) { &others } else { &of_voters })
+            // Faults and refusals are only named together if neither are enough.
+            let (refusals, others): (Vec<_>, Vec<_>) =
+                of_voters.iter().partition(|(_, gap)| matches!(gap, Gap::Refused(_) | Gap::OtherValue(_)));
+            self.shortfall(
+                round,
+                tally,
+                [&others, &refusals].into_iter().find(|gaps| rules_out(gaps)).unwrap_or(&of_voters),
+            )
         } else if let Some(stop) = stop {
             self.interruption(round, tally, stop)
         } else {
@@ -296,8 +311,9 @@ impl Reading<'_> {
                 )
             }
         };
-        let refusal =
-            gaps.iter().find_map(|(_, gap)| if let Gap::Refused(rule) = gap { *rule } else { None });
+        let refusal = gaps.iter().find_map(|(_, gap)| {
+            if let Gap::Refused(rule) | Gap::OtherValue(rule) = gap { *rule } else { None }
+        });
         // Without a quorum, an asker only tries again or gives way, which explains nothing.
         let reaction = || self.conclusion(round).filter(|_| tally.count.weights.is_none());
         Some(account.then(Some(clause)).then(refusal.map(|rule| self.run.step(rule)).or_else(reaction)))
@@ -395,14 +411,20 @@ impl Reading<'_> {
         let Tally { node, count, end, .. } =
             round.tally().filter(|tally| tally.result == RoundResult::Won)?;
         let clause = words!(
-            "“{title}” needs {needed} of {total} votes, and {node} has them at {ms} ms, from {voters}",
+            "“{title}” needs {needed} of {total} votes, and {node} has them at {ms} ms",
             node = *node,
             title = self.title(round),
             ms = at_ms(self.run.time((*end)?)),
-            voters = weighted(count),
             total = count.total,
             needed = count.needed
         );
+        // Votes that other nodes have passed on are not in the round.
+        let are_known = count.yes.iter().map(|node| count.weight_of(node)).sum::<u32>() >= count.needed;
+        let clause = if are_known {
+            words!("{clause}, from {voters}", clause, voters = weighted(count))
+        } else {
+            clause
+        };
         (!count.yes.is_empty()).then(|| Account { round: self.shown(round), ..Account::of(clause) })
     }
 }

@@ -38,7 +38,12 @@ impl Run<'_> {
         let fault = self.changed(original, &[]);
         let has_other_mean = now.least > before.most || now.most < before.least;
         match fault {
-            Some(fault) if has_other_mean || is_point && matches!(fault.kind, FaultKind::Crash { .. }) => {
+            Some(fault)
+                if has_other_mean
+                    || is_point
+                        && before.converged.is_none_or(|at| fault.from < at)
+                        && matches!(fault.kind, FaultKind::Crash { .. }) =>
+            {
                 self.one_sided_step(fault)
             }
             None if has_other_mean => self.starting_values(original),
@@ -60,6 +65,10 @@ impl Run<'_> {
         let repair = fault.map(|fault| fault.until.unwrap_or(end));
         let rounds = self.rounds_within(repair.unwrap_or_default(), values.converged.unwrap_or(end));
         Some(match (values.converged, repair) {
+            (Some(at), _) if fault.is_some_and(|fault| at <= fault.from) => {
+                words!("they have already converged at {ms} ms", ms = at_ms(at))
+            }
+            (_, Some(_)) if rounds == 0 => return None,
             (Some(at), None) if rounds == needed => words!(
                 "the values still need {rounds} rounds to converge, but a round now takes {ms} ms",
                 rounds,

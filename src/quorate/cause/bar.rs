@@ -75,6 +75,10 @@ impl Shown {
         self.key.subject.1.is_some()
     }
 
+    pub(super) const fn asker(&self) -> NodeId {
+        self.bar.asker
+    }
+
     pub(super) const fn began(&self) -> Time {
         self.key.at
     }
@@ -160,10 +164,11 @@ impl Reading<'_> {
 
     /// A round as a votes bar; `None` if it has no tally.
     pub(super) fn shown(&self, round: &Round) -> Option<Shown> {
-        let tally = round.tally()?;
+        let (tally, counted) = (round.tally()?, self.counted_voters(round));
         let share = |(node, answer, is_reply): (NodeId, Answer, bool)| {
             // The voter is up, and its reply only comes after the asker has gone down.
             let answer = if is_reply && answer == Answer::Down { Answer::Late } else { answer };
+            let answer = if counted.contains(node) { Answer::Yes } else { answer };
             let reply = self
                 .messages(round)
                 .rfind(|one| one.from == node && matches!(one.part, Part::Grant | Part::Refusal));
@@ -174,7 +179,7 @@ impl Reading<'_> {
         };
         let answers = self.all.answers(round, self.run.cluster).into_iter();
         let mut shares: Vec<Share> =
-            answers.filter(|(node, ..)| tally.count.voters.contains(*node)).map(share).collect();
+            answers.filter(|(node, ..)| tally.count.voters.or(counted).contains(*node)).map(share).collect();
         shares.sort_by_cached_key(|share| share.answer as u64);
         let is_won = tally.result == RoundResult::Won;
         let bar = VotesBar {

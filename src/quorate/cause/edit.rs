@@ -57,6 +57,12 @@ impl Run<'_> {
     /// Explains a finding about this run and its original.
     pub(super) fn finding(&self, focus: &Focus, original: &Run<'_>) -> Option<Account> {
         let at = focus.at.unwrap_or(self.summary.end);
+        let is_about_lock = matches!(focus.subject, Subject::Result | Subject::Point(_) | Subject::Violation)
+            || matches!(focus.subject, Subject::Request(request) if request.succeeded().is_some())
+            || matches!(focus.subject, Subject::Takeover(tenure) if self.summary.lock_holders.contains(&tenure));
+        if is_about_lock && let Some(lease) = self.other_lease(original) {
+            return Some(lease);
+        }
         match &focus.subject {
             Subject::Reply(request) => self.reply(self.summary.counterpart(request)?, original),
             Subject::Result => self.averaging(original, false).or_else(|| self.result(original)),
@@ -77,7 +83,7 @@ impl Run<'_> {
                 } else {
                     self.new_failure(request, original).or_else(|| self.request(request))
                 };
-                self.other_latency(request, plain, original)
+                self.other_retries(request, plain, original)
             }
             subject if focus.is_of_original => self.gain(subject, original, at),
             Subject::Outage(period) => {
@@ -87,23 +93,6 @@ impl Run<'_> {
                 self.outage_unlike(period, before.as_ref())
             }
             Subject::Loss(_) | Subject::Rules(..) => self.alone(&focus.subject),
-        }
-    }
-
-    /// Begins an account with the effect of the `added` faults if it names none of them, because they tell the runs apart.
-    pub(super) fn with_added(&self, account: Account, added: &[Fault]) -> Account {
-        if added.iter().any(|fault| account.names(fault)) {
-            return account;
-        }
-        let touched = |fault: &Fault| {
-            let reading = self.read(fault.from, self.summary.end);
-            let failure = reading.closest(fault.from, &|gap| gap.fault() == Some(fault));
-            let failure = failure.filter(|one| !one.round.as_ref().is_some_and(Shown::is_won));
-            failure.filter(|one| one.names(fault)).or_else(|| reading.first_stopped(fault))
-        };
-        match added.iter().find_map(|fault| self.effect_of(fault).or_else(|| touched(fault))) {
-            Some(effect) => account.first(2).after(effect.first(1)),
-            None => account,
         }
     }
 
@@ -123,13 +112,23 @@ impl Run<'_> {
                 Some(_) => {
                     let margin = reading.margin(round, &reading.gaps(round)).filter(|_| round.is_won());
                     margin.or_else(|| {
-                        Some(self.despite(moved, reading.period(round).1, reading.success(round)?))
+                        let of_asker = self.moved(self.former).filter(|fault| {
+                            round.askers.iter().any(|node| self.impairment(fault).stops(node))
+                        });
+                        Some(self.despite(
+                            moved.or(of_asker),
+                            reading.period(round).1,
+                            reading.success(round)?,
+                        ))
                     })
                 }
             }
         };
         // The fault may no longer matter because of an earlier difference, such as another leader.
         let is_spared = || {
+            if let Some(round) = moved.and_then(|_| Pair::new(self, original, at).other_results()) {
+                return round.without_original();
+            }
             let pair = moved.is_none().then(|| Pair::new(self, original, at));
             let parting = pair.and_then(|pair| {
                 pair.parting(None).map(|parting| parting.first(1).and(pair.other_leader())).or_else(own_rule)
@@ -171,7 +170,14 @@ impl Run<'_> {
                     Some(self.despite(Some(fault), at, Account::of(clause)))
                 };
                 let disturbed = own.filter(|own| own.is_disturbed()).and_then(|own| self.request(own));
-                disturbed.or_else(same_round).or_else(completes).unwrap_or_else(is_spared)
+                // A client sends its next request when the previous one ends, so it may miss the obstacle altogether.
+                let shifted = || {
+                    let [ms, before] = [own?, request].map(|one| at_ms(one.operation.called));
+                    let is_apart = own?.ended()? <= request.operation.called
+                        || request.timed_out? <= own?.operation.called;
+                    is_apart.then(|| Account::of(words!("the client now gets to {request} at {ms} ms instead of {before} ms, when nothing holds it up", request = name(request), ms, before)))
+                };
+                disturbed.or_else(shifted).or_else(same_round).or_else(completes).unwrap_or_else(is_spared)
             }
             Subject::Violation
             | Subject::Reply(_)
@@ -238,7 +244,9 @@ impl Run<'_> {
             };
             if own.is_disturbed() { self.request(own) } else { succeeds() }
         };
-        let parting = pair.parting(deciding).or_else(earlier)?;
+        let Some(parting) = pair.parting(deciding).or_else(earlier) else {
+            return self.reordered(request, original);
+        };
         // If an earlier round is what differs, a step that only this run takes connects it with the reply.
         let is_earlier = parting.round.as_ref().is_some_and(|round| round.began() < request.operation.called);
         let link = self.own_step(original, at).filter(|_| is_earlier).map(|rule| self.timed_step(rule));
@@ -256,7 +264,14 @@ impl Run<'_> {
         let deciding =
             matches!(result, Some((RunResult::Chosen(_), _))).then(|| pair.now.fixing_round(until)).flatten();
         let own_rule = || self.own_rule(original, until).map(|rule| self.timed_step(rule));
-        let conclusion = deciding.and_then(|round| pair.now.conclusion(round)).or_else(own_rule);
+        // In Paxos Commit, a ballot fixes the outcome of a transaction in the same way.
+        let is_ballot = |round: &&Round| {
+            round.index.is_none()
+                && self.summary.leaders.is_empty()
+                && round.tally().is_some_and(|tally| tally.count.weights.is_some())
+        };
+        let ballot = deciding.or_else(|| pair.now.fixing_round(result?.1).filter(is_ballot));
+        let conclusion = ballot.and_then(|round| pair.now.conclusion(round)).or_else(own_rule);
 
         let disturbed = || self.request(self.summary.requests.iter().find(|one| one.is_disturbed())?);
         let parting = deciding
@@ -265,7 +280,16 @@ impl Run<'_> {
             .or_else(disturbed);
         // The conclusion belongs to this run, so it comes before what is said about the original.
         let parting = parting.or_else(|| Some(Account::of(conclusion.clone()?)))?;
-        Some(parting.concluding(conclusion))
+        let lacks_contrast =
+            ballot.is_none() && parting.clauses.len() == 1 && parting.original_from.is_none();
+        let before = original
+            .own_rule(self, original.summary.end)
+            .filter(|_| lacks_contrast && matches!(result, Some((RunResult::Committed, _))));
+        Some(
+            parting
+                .concluding(conclusion)
+                .and(before.map(|rule| Account::of(original.timed_step(rule)).of_original())),
+        )
     }
 
     /// Explains a point of the protocol that only one run reaches.
@@ -327,11 +351,27 @@ impl Run<'_> {
                 )
             });
         }
-        let state = stopped.map(|fault| Account::of(self.state(fault)).blaming([fault]));
+        let absence = stopped.zip(rival).map(|(fault, rival)| {
+            let (state, ms) = (self.state(fault), at_ms(rival.from.0));
+            Account::of(words!(
+                "{state}, so it cannot win at {ms} ms as it does in the original run",
+                state,
+                ms
+            ))
+            .blaming([fault])
+        });
+        let defeat = || {
+            let won = pair.before.ending_in(rival?.from.1)?;
+            let own = pair.now.find(pair.before.key(won), false).filter(|own| pair.now.period(own).0 < at)?;
+            pair.now.failure(own)
+        };
         let election = || deciding.and_then(|round| pair.now.success(round));
-        let parting = pair.parting(deciding).filter(|parting| parting.round.is_some() || outage.is_none());
-        match parting.or(state) {
+        let parting = || pair.parting(deciding).filter(|parting| parting.round.is_some() || outage.is_none());
+        match absence.or_else(defeat).or_else(parting) {
             Some(parting) if parting.round.as_ref().is_some_and(Shown::is_won) => Some(parting),
+            Some(parting) if parting.round.is_none() && stopped.is_some() && deciding.is_some() => {
+                Some(parting.and(election()))
+            }
             Some(parting) => Some(parting.first(2).concluding(step())),
             None => outage
                 .and_then(|period| self.outage(&period))

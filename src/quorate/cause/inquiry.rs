@@ -3,7 +3,7 @@
 
 use super::Cause;
 use super::account::Account;
-use super::run::Run;
+use super::run::{Run, ends_before};
 use crate::explain::{Comparison, Focus, Luck, Subject};
 use crate::model::listed_with_and;
 use crate::model::sliced::{Sliced, pause};
@@ -16,7 +16,9 @@ use std::sync::Arc;
 /// The work in one slice, in the unit of [`Cluster::advance`].
 const SLICE: u32 = 256;
 /// The number of other seeds. A race that either side can win has little chance of ending alike with nearly all of them.
-const SEEDS: u64 = 6;
+const SEEDS: usize = 6;
+/// The most seeds that are tried to find those, because with many of them a fault misses the leader.
+const SEEDS_TRIED: u64 = 30;
 /// The most edits that are taken back one by one, and the most harmless ones that are explained.
 const EDITS_MAX: (usize, usize) = (8, 2);
 
@@ -59,14 +61,28 @@ async fn luck(original: &Scenario, edited: &Scenario, comparison: &Comparison) -
     if !comparison.may_be_luck() {
         return Luck::default();
     }
+    let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
+    let is_about_first_election = first_leader(&comparison.original) != first_leader(&comparison.edited);
     let mut others = Vec::new();
-    for offset in 1..=SEEDS {
+    for offset in 1..=SEEDS_TRIED {
         // If the seed itself was edited, nothing else tells the runs apart.
         let seed = original.seed.wrapping_add(offset);
         let [before, now] = [original, edited].map(|scenario| Scenario { seed, ..scenario.clone() });
-        others.push(Comparison::new(summary(&before).await, summary(&now).await));
+        let before = summary(&before).await;
+        if is_about_first_election || outages_by_fault(&before) == outages_by_fault(&comparison.original) {
+            others.push(Comparison::new(before, summary(&now).await));
+        }
+        if others.len() == SEEDS {
+            break;
+        }
     }
-    comparison.luck_among(&others)
+    if others.len() < SEEDS / 2 { Luck::default() } else { comparison.luck_among(&others) }
+}
+
+/// Whether each fault begins with an outage. A seed with which a fault misses the leader says nothing about a run in which it
+/// hits the leader.
+fn outages_by_fault(run: &RunSummary) -> Vec<bool> {
+    run.impairments.iter().map(|fault| run.outages.iter().any(|outage| outage.covers(fault.from))).collect()
 }
 
 impl Edit {
@@ -109,13 +125,19 @@ impl Edit {
     fn cause(&self, reduced: &Scenario, mut runs: [Box<dyn Cluster>; 2]) -> Cause {
         // The headings of rounds name entries as far as the logs still have them.
         runs.iter_mut().for_each(|run| run.seek(Moment::Time(run.end())));
-        let (before, now, needed) = (&runs[0].plan().faults, &runs[1].plan().faults, reduced.plan().faults);
-        // A fault that was only moved may be a part of the cause, even if the move has no effect.
-        let is_moved = |fault: &Fault| before.iter().any(|old| old.kind == fault.kind && !now.contains(old));
-        let added = now.iter().filter(|fault| !before.contains(fault) && !is_moved(fault));
-        let (added, irrelevant): (Vec<_>, _) = added.cloned().partition(|fault| needed.contains(fault));
         let original = Run { is_original: true, ..Run::new(&self.original, &*runs[0]) };
-        let edited = Run { irrelevant, ..Run::new(&self.edited, &*runs[1]) };
+        let mut edited = Run { former: &runs[0].plan().faults, ..Run::new(&self.edited, &*runs[1]) };
+        let (needed, mut new) = (reduced.plan().faults, Vec::new());
+        for fault in &runs[1].plan().faults {
+            match (edited.former_self(fault), needed.contains(fault)) {
+                (None, false) => edited.irrelevant.push(fault.clone()),
+                (old, true) if old.is_none_or(|old| fault.from < old.from || ends_before(old, fault)) => {
+                    new.push(fault.clone())
+                }
+                // A fault that was only moved may be a part of the cause, even if the move has no effect.
+                _ => {}
+            }
+        }
         let mut findings =
             self.comparison.focuses.iter().filter_map(|focus| edited.finding(focus, &original));
         let mut account = findings.find(|one| !one.clauses.is_empty()).unwrap_or_default();
@@ -124,17 +146,25 @@ impl Edit {
             // If the same failure remains, it explains why the edit does not help.
             let harmless = self.harmless(&edited, &original, &account.faults);
             account = account.after(harmless.unwrap_or_default());
-        } else if relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_))) {
+        } else if relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_)))
+            && edited.other_lease(&original).is_none()
+        {
             account = edited.with_setting(account, &original);
         }
         if !self.comparison.is_same() {
-            account = edited.with_added(account, &added);
+            account = edited.with_new(account, &new, self.comparison.focuses.first());
         }
         if self.comparison.is_about_luck() {
             let chance = words!(
                 "this is luck: the difference comes from random timeouts and delays, and disappears with other seeds"
             );
-            account = Account::of(chance).and(Some(account.first(2)));
+            // One request says nothing about a difference in many.
+            let is_outage = self
+                .comparison
+                .focuses
+                .first()
+                .is_some_and(|focus| matches!(focus.subject, Subject::Outage(_)));
+            account = Account::of(chance).and(is_outage.then_some(account));
         }
         account = self.with_second(account, &edited, &original);
         if relevant.len() < self.edits(&self.edited).len() && !self.comparison.is_about_luck() {

@@ -77,12 +77,13 @@ impl Reading<'_> {
                 round.askers.contains(node) && self.period(round).0 >= write.operation.called
             })?;
         let end = self.run.record(round.tally()?.end?);
+        let crash = self.run.stop_of(node, (end.at(), end.at()))?;
         (end.kind == Kind::Crash && round.index.is_some()).then(|| {
             words!(
-                "{node} is still waiting when it goes down at {ms} ms, so it never acknowledges {request}",
+                "{fault} comes while {node} is still waiting, so it never acknowledges {request}",
+                fault = self.run.dated(crash),
                 node,
-                request = name(write),
-                ms = at_ms(end.at())
+                request = name(write)
             )
         })
     }
@@ -248,7 +249,10 @@ impl<'a> Run<'a> {
         let [reading, before] = [self, original].map(|run| run.read(write.operation.called, run.summary.end));
         let source = lost.operation.returned?.1;
         if write.succeeded().is_none() {
-            return Some(self.request(write)?.then(reading.unanswered(write, source)));
+            return Some(
+                self.request(write)?
+                    .then(reading.unanswered(write, source).filter(|_| !write.is_undelivered)),
+            );
         }
         let (copies, old_copies) = (reading.copies(write)?, before.copies(lost)?);
         let (old, request) = (original.successor(lost, &old_copies)?, name(write));

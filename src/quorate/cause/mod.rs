@@ -10,9 +10,9 @@
 //! | what became of each vote of a round | `votes` |
 //! | a round in words, and as a votes bar | `account`, `bar` |
 //! | an outage; a request; a lost write | `outage`; `request`; `loss` |
-//! | what the quorum rules tolerate; averaging, which has no votes | `rules`; `averaging` |
+//! | what the quorum rules tolerate; averaging and leases, which have no votes | `rules`; `averaging`, `lock` |
 //! | the round or message in which two runs part; the step | `parting`; `steps` |
-//! | the explanation of an edit; of an edit without an effect | `edit`; `harmless` |
+//! | the explanation of an edit; of a fault that acts indirectly; of an edit without an effect | `edit`; `effect`; `harmless` |
 //! | reruns with other seeds, and without each edit | `inquiry` |
 
 crate::model::translations!(crate::cause);
@@ -21,8 +21,10 @@ mod account;
 mod averaging;
 mod bar;
 mod edit;
+mod effect;
 mod harmless;
 mod inquiry;
+mod lock;
 mod loss;
 mod outage;
 mod parting;

@@ -5,10 +5,10 @@ use super::bar::Shown;
 use super::run::{Reading, Run, as_clause, at_ms, joined, nodes};
 use crate::explain::{self, Period};
 use crate::model::rounds::Needs;
-use crate::model::{NodeSet, Notice, OutageCause, Span, Time};
+use crate::model::{Command, NodeId, NodeSet, Notice, OutageCause, Span, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Words, words};
-use crate::sim::{Fault, Kind, Progress};
+use crate::sim::{Detail, Fault, Kind, Progress, Record, Sieve};
 use crate::verdict::{Connectivity, Outage, RunSummary, Tenure};
 use std::sync::Arc;
 
@@ -64,7 +64,7 @@ impl<'a> Run<'a> {
         };
         let delayed = || {
             self.read(main.from, period.until)
-                .longest((main.from, period.until))
+                .longest((main.from, period.until), &|_| true)
                 .filter(|slow| !slow.faults.is_empty())
         };
         let failure = refused.or_else(|| reading.failure_in(main, &fits));
@@ -78,11 +78,25 @@ impl<'a> Run<'a> {
         };
         let is_needed = failure.as_ref().is_none_or(is_election) || !faults.iter().all(is_told);
         let lack = self.lack(main, &faults).filter(|_| is_needed);
-        let stays_leaderless =
-            is_leaderless && outage.end_event.is_none() && failure.is_none() && lack.is_some();
-        let ending = self
-            .ending(outage, period)
-            .or_else(|| stays_leaderless.then(|| Account::of(words!("no other node takes over"))));
+        let ending = self.ending(outage, period);
+        let has_election = ending.as_ref().is_some_and(|ending| ending.round.is_some());
+        let failure =
+            failure.or_else(|| self.repeated_step(outage, period).filter(|_| is_leaderless && !has_election));
+        let is_back = |leader: &Tenure| {
+            leader.from.0 == period.until
+                && faults.iter().any(|fault| self.impairment(fault).stops(leader.node))
+        };
+        let stays_leaderless = is_leaderless
+            && failure.is_none()
+            && lack.is_some()
+            && (period.until == self.summary.end || self.summary.leaders.iter().any(is_back));
+        let ending = match stays_leaderless {
+            true => Some(
+                Account::of(words!("no other node takes over by {ms} ms", ms = at_ms(period.until)))
+                    .and(ending),
+            ),
+            false => ending,
+        };
         let count = if lack.is_some() || ending.is_some() { 1 } else { 2 };
         let reason = failure.as_ref().and_then(|failure| failure.clauses.first().cloned());
         let has_fault = lack.iter().chain(&failure).any(|account| !account.faults.is_empty());
@@ -93,6 +107,31 @@ impl<'a> Run<'a> {
         Some(Account { failure: reason, ..account })
             .filter(|account| !account.clauses.is_empty())
             .or_else(|| self.missed_deadline(period))
+    }
+
+    /// The step that a node keeps taking during a period, and that no node has taken before the outage. Where no election begins,
+    /// this says why.
+    fn repeated_step(&self, outage: &Outage, period: &Period) -> Option<Account> {
+        let (trace, steps) =
+            (self.cluster.trace(), Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step));
+        let (end, mut is_seen) = (self.first_at(period.until), [false; 256]);
+        let step = trace.first(self.first_at(period.from)..end, &steps, &mut |index, record| {
+            let Some(rule) =
+                record.rule().filter(|rule| !std::mem::replace(&mut is_seen[usize::from(rule.code)], true))
+            else {
+                return false;
+            };
+            let is_for_client =
+                !matches!(trace.event(trace.event_of(index))[0].kind, Kind::Arrive | Kind::Timer);
+            let much_later =
+                self.first_at(record.at() + Span((period.until - period.from).0 / 3)).clamp(index + 1, end);
+            let same = Sieve::of(&[]).and(Kind::Because, rule.code).at(record.node);
+            !is_for_client
+                && period.shard.contains(record.node)
+                && !self.fires(rule.code, outage.from())
+                && trace.first(much_later..end, &same, &mut |_, _| true).is_some()
+        })?;
+        Some(Account::of(self.step(step)))
     }
 
     /// A period that lasts to the end, from the last repair on, if it began with a fault that has ended since.
@@ -194,7 +233,9 @@ impl<'a> Run<'a> {
     fn doubt(&self, period: &Period) -> Option<Words> {
         let is_blocked =
             |own: &&Tenure| own.from.0 < period.until && own.until.is_none_or(|(at, _)| at >= period.until);
-        let blocked: NodeSet = self.summary.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect();
+        let is_up = |node: &NodeId| self.stop_of(*node, (period.from, period.from)).is_none();
+        let blocked: NodeSet =
+            self.summary.in_doubt.iter().filter(is_blocked).map(|own| own.node).filter(is_up).collect();
         (!blocked.is_empty()).then(|| {
             words!("{nodes} voted yes, and can neither commit nor abort alone", nodes = nodes(blocked))
         })
@@ -228,6 +269,8 @@ impl<'a> Run<'a> {
         let leader = leaders
             .rfind(|leader| leader.from.0 <= period.from)
             .filter(|leader| leader.until.is_none_or(|(at, _)| at >= period.from));
+        let awaited =
+            if let OutageCause::WaitingForReplica(nodes) = period.cause { nodes } else { NodeSet::EMPTY };
         let clause = match leader.filter(|_| is_leaderless).map(|leader| leader.node) {
             Some(node) if faults.iter().any(|fault| self.impairment(fault).stops(node)) => {
                 words!("{states}, and {node} was the leader", states, node)
@@ -236,6 +279,11 @@ impl<'a> Run<'a> {
             None if matches!(period.cause, OutageCause::BlockedOnCoordinator(_)) => {
                 words!("{states}, and transactions wait for the coordinator", states)
             }
+            None if !awaited.is_empty() => words!(
+                "{states}, and no new write can succeed without {nodes}",
+                states,
+                nodes = nodes(awaited)
+            ),
             None if matches!(period.cause, OutageCause::LossyLinks(_)) => {
                 words!("{states}, so writes keep timing out", states)
             }
@@ -246,7 +294,15 @@ impl<'a> Run<'a> {
 
     /// The step of a node that ends an outage with this period. The end of a fault needs no sentence.
     fn ending(&self, outage: &Outage, period: &Period) -> Option<Account> {
-        let event = outage.end_event.filter(|_| outage.until == period.until)?;
+        let successor = self
+            .summary
+            .leaders
+            .iter()
+            .find(|leader| leader.from.0 == period.until && period.shard.contains(leader.node));
+        let event = outage
+            .end_event
+            .filter(|_| outage.until == period.until)
+            .or(successor.map(|leader| leader.from.1))?;
         let trace = self.cluster.trace();
         trace.event(event).first().filter(|first| first.kind != Kind::Fault)?;
         let reading = self.read(period.from, period.until);
@@ -261,8 +317,16 @@ impl<'a> Run<'a> {
             let is_timeout = |round: &&Round| matches!(trace.event(trace.event_of(round.start))[0], first if (first.kind, first.node) == (Kind::Timer, node));
             let timeout = own.filter(is_timeout).map(|round| self.time(round.start)).rfind(|at| *at <= from);
             let is_elected = self.summary.leaders.iter().any(|leader| leader.from.1 == event);
-            let clause = match timeout.filter(|_| is_elected) {
-                Some(at) => words!(
+            let clause = match timeout.filter(|_| is_elected).map(|at| (at, self.last_heartbeat(node, at))) {
+                Some((at, Some(last))) => words!(
+                    "{node} last hears from {leader} at {heard} ms, times out at {at} ms, and takes over at {until} ms",
+                    node,
+                    leader = last.peer,
+                    heard = at_ms(last.at()),
+                    at = at_ms(at),
+                    until = at_ms(until)
+                ),
+                Some((at, None)) => words!(
                     "{node} times out at {at} ms, and takes over at {until} ms",
                     node,
                     at = at_ms(at),
@@ -273,7 +337,32 @@ impl<'a> Run<'a> {
             let timed_out = timeout.map(|_| node);
             return Some(Account { round: reading.shown(election), timed_out, ..Account::of(clause) });
         }
-        Some(Account::of(self.timed_step(self.decision_behind(event)?)))
+        let manual = successor.and_then(|leader| {
+            let (records, actions) = (
+                trace.after(period.from)..trace.after(period.until),
+                Sieve::of(&[Kind::Hand]).at(leader.node),
+            );
+            let fires = &mut |_, action: &Record| {
+                matches!(action.detail(), Detail::Hand { put_off: Span(0), in_vain: None, .. })
+            };
+            let ms = at_ms(self.time(trace.last(records, &actions, fires)?));
+            Some(words!("{node} only takes over after a manual action at {ms} ms", node = leader.node, ms))
+        });
+        manual.or_else(|| Some(self.timed_step(self.decision_behind(event)?))).map(Account::of)
+    }
+
+    /// The last arrival at a node before its timeout, if that is a message from another node which was the leader.
+    fn last_heartbeat(&self, node: NodeId, timeout: Time) -> Option<&Record> {
+        let inputs = Sieve::of(&[Kind::Arrive, Kind::Boot]).at(node);
+        let last =
+            self.record(self.cluster.trace().last(0..self.first_at(timeout), &inputs, &mut |_, _| true)?);
+        let shard = self.summary.shards.iter().find(|shard| shard.contains(node))?;
+        let leader = self
+            .summary
+            .leaders
+            .iter()
+            .rfind(|leader| shard.contains(leader.node) && leader.from.0 <= last.at())?;
+        (last.kind == Kind::Arrive && last.peer == leader.node && last.peer != node).then_some(last)
     }
 
     /// The rule that decides what happens in an event: that of the node whose message begins it, if that is notable.
@@ -288,7 +377,7 @@ impl<'a> Run<'a> {
 
     /// The reason that a liveness check gives, if the run ends with this period.
     fn missed_deadline(&self, period: &Period) -> Option<Account> {
-        let witness = self.summary.missed_deadline.as_ref().filter(|_| period.until == self.summary.end)?;
+        let witness = &self.cluster.stuck().last().filter(|_| period.until == self.summary.end)?.witness;
         Some(Account::of(as_clause(&|lang| witness.sentence(lang))))
     }
 }
@@ -328,7 +417,12 @@ impl Reading<'_> {
             let (from, until) = self.period(round);
             // The round in which a leader crashes is a consequence, and not a cause.
             let is_stopped = self.run.stop_of(tally.node, (from, until)).is_some();
-            (until > period.from && !is_stopped).then(|| {
+            // Three-phase commit goes ahead without the votes of its last round.
+            let trace = self.run.cluster.trace();
+            let mut last_step = tally.end.into_iter().flat_map(|end| trace.event(trace.event_of(end)));
+            let commits =
+                last_step.any(|record| record.decides().is_some_and(|(_, command)| command != Command::NOOP));
+            (until > period.from && !is_stopped && !commits).then(|| {
                 let votes = tally.count.needed.saturating_sub(tally.count.votes);
                 u64::from(tally.end.is_none()) << 33 | u64::from(from < period.from) << 32 | u64::from(votes)
             })

@@ -247,23 +247,25 @@ impl<'a> Pair<'a> {
             .then(|| Account { round: self.now.shown(now), ..Account::of(clause) })
     }
 
-    /// Explains the first message that is stopped in only one of the runs, among those of rounds with a tally or among the others.
-    fn other_message(&self, is_tallied: bool) -> Option<Account> {
+    /// Explains the first message that is stopped in only one of the runs, among those of rounds that are won without it or among
+    /// the others.
+    fn other_message(&self, is_spare: bool) -> Option<Account> {
         let first = |own: &Reading<'a>, other: &Reading<'a>| {
-            let has_tally = |message: &Message| {
-                message.round.is_some_and(|round| own.all.rounds[round].tally().is_some())
-            };
-            let mut sent = own.all.messages.iter().filter(|message| {
-                has_tally(message) == is_tallied && own.run.time(message.sent) <= self.until
-            });
+            let is_won =
+                |message: &Message| message.round.is_some_and(|round| own.all.rounds[round].is_won());
+            let mut sent =
+                own.all.messages.iter().filter(|message| {
+                    is_won(message) == is_spare && own.run.time(message.sent) <= self.until
+                });
             sent.find_map(|message| {
                 let gap = own
                     .run
                     .loss_of(message, false)
                     .filter(|gap| gap.fault().is_none_or(|fault| own.run.is_relevant(fault)))?;
-                let twin = other
-                    .twin(own, message)
-                    .filter(|twin| twin.end.is_some() && twin.loss(other.run.cluster.trace()).is_none())?;
+                let twin = other.twin(own, message).filter(|twin| {
+                    twin.end.is_some_and(|end| other.run.time(end) <= self.until)
+                        && twin.loss(other.run.cluster.trace()).is_none()
+                })?;
                 let round = message.round.and_then(|round| own.shown(&own.all.rounds[round]));
                 Some((own.run.time(message.sent), Account { round, ..own.stopped(message, gap) }, *twin))
             })

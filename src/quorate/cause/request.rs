@@ -1,12 +1,12 @@
 //! Explains a request that fails or is slow, by the round that it waited for.
 
 use super::account::Account;
-use super::run::{Reading, Run, at_ms};
+use super::run::{Reading, Run, at_ms, joined, nodes};
 use crate::explain::{self, Period, ms};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Words, words};
-use crate::sim::{Detail, Fault, Kind, Record, Sieve};
+use crate::sim::{Detail, Fault, FaultKind, Kind, Record, Sieve};
 use crate::verdict::{Request, RequestOutcome};
 
 /// The most rounds during a request that are examined.
@@ -25,14 +25,9 @@ impl Run<'_> {
 
     /// The nodes to which a request is sent while it waits, each with the time.
     fn attempts(&self, request: &Request) -> Vec<(NodeId, Time)> {
-        self.attempts_until(request, self.wait(request).1)
-    }
-
-    fn attempts_until(&self, request: &Request, until: Time) -> Vec<(NodeId, Time)> {
-        let (trace, from) = (self.cluster.trace(), request.operation.called);
-        let start = trace.records().partition_point(|record| record.at() < from);
+        let (trace, (from, until)) = (self.cluster.trace(), self.wait(request));
         let calls = trace
-            .select(start..trace.after(until), &[Kind::Call], &[])
+            .select(self.first_at(from)..trace.after(until), &[Kind::Call], &[])
             .into_iter()
             .map(|index| self.record(index));
         let is_own = |call: &&Record| matches!(call.detail(), Detail::Call { command, .. } if command == request.operation.command);
@@ -70,8 +65,10 @@ impl Run<'_> {
             .or_else(|| self.late_start(request))
             .or_else(|| self.stop_during(request))
             .or_else(|| self.stopped_holder(request))
+            .or_else(|| reading.first_failure(wait, &is_own))
+            .or_else(|| reading.longest(wait, &is_own))
             .or_else(|| reading.first_failure(wait, &|_| true))
-            .or_else(|| reading.longest(wait))
+            .or_else(|| reading.longest(wait, &|_| true))
     }
 
     /// Explains a request by a later round, if the first one that fails for it fails without any fault in the `original` run.
@@ -105,6 +102,22 @@ impl Run<'_> {
         )))
     }
 
+    /// Says that a request and a write are answered in the opposite order in the original run.
+    pub(super) fn reordered(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
+        let (at, before) = (request.ended()?, original.summary.counterpart(request)?.ended()?);
+        self.summary.requests.iter().filter(|one| one.is_write()).find_map(|write| {
+            let is_first = write.succeeded()? < at;
+            let [first, second] = if is_first { [write, request] } else { [request, write] }.map(name);
+            (is_first != (original.summary.counterpart(write)?.succeeded()? < before)).then(|| {
+                Account::of(words!(
+                    "{first} is now answered before {second}, and no longer after it",
+                    first,
+                    second
+                ))
+            })
+        })
+    }
+
     /// Says why there is no leader yet when a request is sent.
     fn late_start(&self, request: &Request) -> Option<Account> {
         let first = self.summary.leaders.first().filter(|first| first.from.0 > request.operation.called)?;
@@ -117,35 +130,85 @@ impl Run<'_> {
         Some(failure.first(1).then(Some(clause)))
     }
 
-    /// Explains why a request that succeeds in both runs takes another time, unless its `plain` account does that.
-    pub(super) fn other_latency(
+    /// Each retry of a request, as if it were a request of its own.
+    fn retries(&self, request: &Request) -> Vec<Request> {
+        let history = self.cluster.history();
+        let place = history.place(request.operation.command.request);
+        let timeouts = Vec::from_iter(history.timeouts().iter().filter(|one| Some(one.operation) == place));
+        let retried = timeouts.iter().enumerate().filter(|(_, timeout)| timeout.is_retried);
+        let retry = |called: Time, timed_out: Option<Time>| {
+            let mut retry = Request { timed_out, is_undelivered: false, ..*request };
+            retry.operation.called = called;
+            retry
+        };
+        retried
+            .take(ROUNDS_MAX)
+            .map(|(index, timeout)| retry(timeout.at, timeouts.get(index + 1).map(|next| next.at)))
+            .collect()
+    }
+
+    /// Completes the `plain` account of a request's first attempt. If that meets the same obstacle in both runs, the difference
+    /// is in how the request gets past it.
+    pub(super) fn other_retries(
         &self,
         request: &Request,
         plain: Option<Account>,
         original: &Run<'_>,
     ) -> Option<Account> {
-        let both = self.summary.counterpart(request).zip(original.summary.counterpart(request));
-        let Some((own, old)) =
-            both.filter(|(own, old)| own.succeeded().is_some() && old.succeeded().is_some())
+        let Some((own, old)) = self.summary.counterpart(request).zip(original.summary.counterpart(request))
         else {
             return plain;
         };
         let [now, before] = [(self, own), (original, old)]
             .map(|(run, one)| run.request(one).map(|account| account.first(1).clauses));
-        if now != before {
-            return plain;
-        }
-        // The request meets the same obstacle in both runs, so the difference is in how it gets past it.
-        let period = (own.operation.called, own.succeeded()?);
-        let is_new_stop = |(node, at): &(NodeId, Time)| original.stop_of(*node, (*at, *at)).is_none();
-        let stopped =
-            self.attempts_until(own, period.1).into_iter().filter(is_new_stop).find_map(|(node, at)| {
-                let fault = self.stop_of(node, (at, at))?;
-                Some(Account::of(self.sent_in_vain(own, (node, at), fault)).blaming([fault]))
+        let times_out_alike = own.timed_out.is_some() && self.wait(own) == original.wait(old);
+        if now != before && !times_out_alike {
+            return plain.map(|plain| {
+                let detour = self.detour(own).filter(|_| plain.clauses.len() == 1);
+                plain.concluding(detour)
             });
-        let step =
-            || Some(self.account_of(self.moved_step(original, own.operation.returned?.1, period)?, original));
-        stopped.or_else(step).or(plain)
+        }
+        let other_obstacle = |run: &Run<'_>, request: &Request, other: &Run<'_>| {
+            run.retries(request).iter().find_map(|retry| {
+                let is_own = |fault: &Fault| {
+                    let since = fault.from.max(retry.operation.called);
+                    run.is_relevant(fault)
+                        && !other
+                            .cluster
+                            .plan()
+                            .faults
+                            .iter()
+                            .any(|theirs| theirs.kind == fault.kind && theirs.lasts_at(since))
+                };
+                run.request(retry).filter(|account| account.faults.iter().any(is_own))
+            })
+        };
+        let step = || {
+            let period = (own.operation.called, old.succeeded().and(own.succeeded())?);
+            Some(self.account_of(self.moved_step(original, own.operation.returned?.1, period)?, original))
+        };
+        let is_sooner = own.succeeded().is_some_and(|at| old.succeeded().is_none_or(|before| at < before));
+        let obstacle = match is_sooner {
+            true => other_obstacle(original, old, self).map(Account::of_original),
+            false => other_obstacle(self, own, original),
+        };
+        obstacle.or_else(|| step().filter(|_| now == before)).or(plain)
+    }
+
+    /// Says how long the retries of a request wait for nodes that cannot receive them.
+    fn detour(&self, request: &Request) -> Option<Words> {
+        let mut lost = self.retries(request);
+        lost.retain(|retry| self.undelivered(retry).is_some());
+        let asked: NodeSet = lost.iter().filter_map(|retry| Some(self.attempts(retry).last()?.0)).collect();
+        let total: u64 =
+            lost.iter().map(|retry| self.wait(retry)).map(|(from, until)| ms(until - from)).sum();
+        (!asked.is_empty()).then(|| {
+            words!(
+                "the client then spends {total} ms on retries that cannot reach {nodes}",
+                total,
+                nodes = nodes(asked)
+            )
+        })
     }
 
     fn sent_in_vain(&self, request: &Request, (node, at): (NodeId, Time), fault: &Fault) -> Words {
@@ -170,6 +233,12 @@ impl Run<'_> {
         let (node, at) = *self.attempts(request).last()?;
         let fault = self.stop_of(node, (at, self.wait(request).1)).filter(|fault| self.is_relevant(fault))?;
         let clause = match fault.from > at {
+            true if matches!(fault.kind, FaultKind::Pause { .. }) => words!(
+                "{node} has not finished {request}, and cannot continue while {state}",
+                node,
+                request = name(request),
+                state = self.state(fault)
+            ),
             true => words!(
                 "{fault} begins before {node} has finished {request}",
                 node,
@@ -254,21 +323,27 @@ impl Reading<'_> {
     }
 
     /// Says for whose vote the longest round within a period waits, if that round takes most of the period or a fault delays it.
-    pub(super) fn longest(&self, (from, until): (Time, Time)) -> Option<Account> {
+    pub(super) fn longest(
+        &self,
+        (from, until): (Time, Time),
+        is_wanted: &dyn Fn(&Round) -> bool,
+    ) -> Option<Account> {
         let within = self.all.rounds.iter().filter(|round| round.is_won() && self.period(round).0 >= from);
-        let round = within.max_by_key(|round| self.period(round).1 - self.period(round).0)?;
+        let round = within
+            .filter(|round| is_wanted(round))
+            .max_by_key(|round| self.period(round).1 - self.period(round).0)?;
         let (period, tally) = (self.period(round), round.tally()?);
         let last = self
             .messages(round)
             .filter(|one| one.is_counted && one.to == tally.node)
             .max_by_key(|one| one.end)?;
-        let (voter, sent) = (last.from, self.run.time(last.sent));
-        let delay =
-            self.run.delay_of(tally.node, voter, period.0).or(self.run.delay_of(voter, tally.node, sent));
-        let lost = self
+        let voter = last.from;
+        let mut exchanged = self
             .messages(round)
-            .filter(|one| [(one.from, one.to), (one.to, one.from)].contains(&(voter, tally.node)))
-            .find_map(|one| Some((one, self.run.loss_of(one, false)?.fault()?)));
+            .filter(|one| [(one.from, one.to), (one.to, one.from)].contains(&(voter, tally.node)));
+        let delay =
+            exchanged.clone().find_map(|one| self.run.delay_of(one.from, one.to, self.run.time(one.sent)));
+        let lost = exchanged.find_map(|one| Some((one, self.run.loss_of(one, false)?.fault()?)));
         let fault = self.run.stop_of(voter, period).or(lost.map(|(_, fault)| fault)).or(delay);
         let fault = fault.filter(|fault| self.run.is_relevant(fault));
         let (name, takes) = (self.name(round), period.1 - period.0);
@@ -288,7 +363,13 @@ impl Reading<'_> {
             };
             clause = words!("{clause}: {reason}", clause, reason);
         }
-        let account = Account { round: self.shown(round), ..Account::of(clause).blaming(fault) };
+        // The asker only waits for this vote because others cannot come.
+        let mut missing = self.gaps(round);
+        missing.retain(|(_, gap)| gap.fault().is_some_and(|own| own.from <= period.1 && Some(own) != fault));
+        let (others, blamed) = self.obstacles(round, &missing).unzip();
+        let account = Account { round: self.shown(round), ..blamed.unwrap_or_default() };
+        let account =
+            account.blaming(fault).then(Some(joined(&Vec::from_iter(others.into_iter().chain([clause])))));
         (fault.is_some() || 3 * takes.0 > (until - from).0).then_some(account)
     }
 }

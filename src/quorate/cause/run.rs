@@ -6,7 +6,7 @@ use crate::model::{Lang, Manner, NodeId, NodeSet, Notice, Span, Time};
 use crate::rounds::Rounds;
 use crate::scenario::{Scenario, Words, words};
 use crate::sim::{Cluster, Fault, FaultKind, Kind, Record, Weather};
-use crate::verdict::{Impairment, RunSummary};
+use crate::verdict::{Impairment, ImpairmentKind, RunSummary};
 use crate::view::{self, sequence::window};
 use std::sync::Arc;
 
@@ -22,6 +22,8 @@ pub(super) struct Run<'a> {
     pub is_original: bool,
     /// The faults without which the finding is the same. They are never named.
     pub irrelevant: Vec<Fault>,
+    /// The faults of the original run, if this is an edited one.
+    pub former: &'a [Fault],
 }
 
 /// The rounds of a part of a run.
@@ -37,6 +39,10 @@ pub(super) fn at_ms(at: Time) -> u64 {
 
 fn overlaps(fault: &Fault, from: Time, until: Time) -> bool {
     fault.from <= until && fault.until.is_none_or(|end| from < end)
+}
+
+pub(super) fn ends_before(fault: &Fault, other: &Fault) -> bool {
+    fault.until.is_some_and(|until| other.until.is_none_or(|end| until < end))
 }
 
 /// A sentence as a clause. The ID of a node keeps its capital.
@@ -92,6 +98,7 @@ impl<'a> Run<'a> {
             layout: scenario.layout(),
             is_original: false,
             irrelevant: Vec::new(),
+            former: &[],
         }
     }
 
@@ -101,6 +108,11 @@ impl<'a> Run<'a> {
 
     pub(super) fn time(&self, record: usize) -> Time {
         self.record(record).at()
+    }
+
+    /// The first record at or after a time.
+    pub(super) fn first_at(&self, at: Time) -> usize {
+        self.cluster.trace().records().partition_point(|record| record.at() < at)
     }
 
     /// The rounds from shortly before a time on. Those that have not ended by `until` are open.
@@ -173,6 +185,12 @@ impl<'a> Run<'a> {
         self.moved(others).or_else(|| self.cluster.plan().faults.iter().find(is_new))
     }
 
+    /// A fault as the original run has it; `None` if it was added.
+    pub(super) fn former_self(&self, fault: &Fault) -> Option<&'a Fault> {
+        let is_moved = |old: &&Fault| old.kind == fault.kind && !self.cluster.plan().faults.contains(old);
+        self.former.iter().find(|old| *old == fault).or_else(|| self.former.iter().find(is_moved))
+    }
+
     /// The first of the `others` that this run has too.
     pub(super) fn kept(&self, others: &[Fault]) -> Option<&'a Fault> {
         self.cluster.plan().faults.iter().find(|own| others.contains(own))
@@ -180,6 +198,13 @@ impl<'a> Run<'a> {
 
     pub(super) fn impairment(&self, fault: &Fault) -> Impairment {
         Impairment::of(fault, self.cluster.plan().manner(fault), self.cluster.rule().nodes())
+    }
+
+    /// Whether a fault stops a node, or puts it on the smaller side of a partition.
+    pub(super) fn silences(&self, fault: &Fault, node: NodeId) -> bool {
+        let impairment = self.impairment(fault);
+        impairment.stops(node)
+            || matches!(impairment.kind, ImpairmentKind::CutOff(nodes) if nodes.contains(node))
     }
 
     /// What a fault does and when, as a clause: `S1 is down (330–700 ms)`.

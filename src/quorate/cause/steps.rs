@@ -34,7 +34,7 @@ impl Run<'_> {
         self.first_own(Notice::Step, other, until, until)
     }
 
-    fn fires(&self, code: u8, until: Time) -> bool {
+    pub(super) fn fires(&self, code: u8, until: Time) -> bool {
         let trace = self.cluster.trace();
         trace
             .first(0..trace.after(until), &Sieve::of(&[]).and(Kind::Because, code), &mut |_, _| true)
@@ -53,11 +53,10 @@ impl Run<'_> {
     }
 
     /// The first steps from a time on that are notable, or that a timer causes.
-    fn steps(&self, since: Time) -> Vec<usize> {
+    pub(super) fn steps(&self, since: Time) -> Vec<usize> {
         let (trace, mut steps) = (self.cluster.trace(), Vec::new());
-        let start = trace.records().partition_point(|record| record.at() < since);
         trace.first(
-            start..usize::MAX,
+            self.first_at(since)..usize::MAX,
             &Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step),
             &mut |index, _| {
                 let is_timed = trace.event(trace.event_of(index))[0].kind == Kind::Timer;
@@ -84,8 +83,7 @@ impl Run<'_> {
     /// Whether this run takes a step of another run at the same time.
     pub(super) fn takes(&self, step: &Record) -> bool {
         let (trace, rules) = (self.cluster.trace(), Sieve::of(&[Kind::Because]).at(step.node));
-        let records =
-            trace.records().partition_point(|record| record.at() < step.at())..trace.after(step.at());
+        let records = self.first_at(step.at())..trace.after(step.at());
         trace.first(records, &rules, &mut |_, own| own.says_the_same(step)).is_some()
     }
 
@@ -93,8 +91,7 @@ impl Run<'_> {
     fn step_instead(&self, original: &Run<'_>, step: &Record) -> Option<usize> {
         let [now, before] = [self, original].map(|run| {
             let trace = run.cluster.trace();
-            let records =
-                trace.records().partition_point(|record| record.at() < step.at())..trace.after(step.at());
+            let records = run.first_at(step.at())..trace.after(step.at());
             let is_step =
                 |index: &usize| run.record(*index).node == step.node && run.notice(*index) > Notice::Routine;
             Vec::from_iter(trace.select(records, &[Kind::Because], &[]).into_iter().filter(is_step))

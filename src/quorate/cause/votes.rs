@@ -1,7 +1,7 @@
 //! What became of the votes that a round did not count, and which fault is to blame.
 
 use super::run::{Reading, Run};
-use crate::model::{NodeId, NodeSet, Span, Time};
+use crate::model::{NodeId, NodeSet, Span, Time, Tone};
 use crate::rounds::{Answer, Message, Part, Round, RoundResult};
 use crate::sim::{Detail, Fault, Kind, Loss, Sieve};
 
@@ -20,6 +20,8 @@ pub(super) enum Gap<'a> {
     Lost(bool),
     /// The voter refuses, by the rule in this record.
     Refused(Option<usize>),
+    /// The voter broadcasts a vote for another value, by the rule in this record.
+    OtherValue(Option<usize>),
     /// The reply, or the request if the flag is not set, arrives this long after the round began, when it has ended.
     Late(Span, bool, Option<&'a Fault>),
     /// The voter sends nothing.
@@ -33,7 +35,12 @@ impl<'a> Gap<'a> {
         match self {
             Self::Stopped(fault) | Self::Blocked(fault, _) | Self::Severed(fault) => Some(fault),
             Self::Late(.., fault) => fault,
-            Self::Dropped(_) | Self::Lost(_) | Self::Refused(_) | Self::Silent | Self::Pending => None,
+            Self::Dropped(_)
+            | Self::Lost(_)
+            | Self::Refused(_)
+            | Self::OtherValue(_)
+            | Self::Silent
+            | Self::Pending => None,
         }
     }
 
@@ -98,12 +105,18 @@ impl<'a> Reading<'a> {
         round.messages.iter().map(|message| &self.all.messages[*message])
     }
 
+    /// The voters that a round has counted. A twin votes for its original.
+    pub(super) fn counted_voters(&self, round: &Round) -> NodeSet {
+        round.tally().map_or(NodeSet::EMPTY, |tally| self.run.cluster.rule().identities(tally.count.yes))
+    }
+
     /// The voters that a round has not counted, each with the reason.
     pub(super) fn gaps(&self, round: &Round) -> Vec<(NodeId, Gap<'a>)> {
         let voters = round.tally().map(|tally| tally.count.voters).filter(|voters| !voters.is_empty());
         let answers = self.all.answers(round, self.run.cluster).into_iter();
+        let counted = self.counted_voters(round);
         let missing = answers.filter(|(node, answer, _)| {
-            *answer != Answer::Yes && voters.is_none_or(|all| all.contains(*node))
+            *answer != Answer::Yes && !counted.contains(*node) && voters.is_none_or(|all| all.contains(*node))
         });
         missing.map(|(node, answer, _)| (node, self.gap(round, node, answer))).collect()
     }
@@ -132,8 +145,20 @@ impl<'a> Reading<'a> {
         };
         let is_given_up =
             round.tally().is_some_and(|tally| tally.result != RoundResult::Refused && tally.end.is_some());
+        let counted = self
+            .messages(round)
+            .find(|one| round.tally().is_some_and(|tally| tally.count.yes.contains(one.from)));
+        let vote = self.messages(round).find(|one| one.from == voter && run.time(one.sent) <= period.1);
+        let dissent = vote.filter(|_| round.has_broadcast_votes()).and_then(|vote| {
+            match run.cluster.spec().messages[usize::from(vote.fact.code)].tone == Tone::No {
+                true => Some(Gap::Refused(run.reason_for(vote))),
+                false => (counted?.fact.code == vote.fact.code && counted?.fact.args != vote.fact.args)
+                    .then(|| Gap::OtherValue(run.reason_for(vote))),
+            }
+        });
         let found = match answer {
             Answer::Yes => None,
+            Answer::Waiting if dissent.is_some() => dissent,
             Answer::Down | Answer::Cut | Answer::Lost => lost.or(stop),
             // A refusal that comes after the asker has moved on is only one more late reply.
             Answer::No => {

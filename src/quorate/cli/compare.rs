@@ -78,7 +78,8 @@ impl Compare {
                 .collect::<Result<_, _>>()?
         };
         let mut comparison = Comparison::new(&scenario, &entries);
-        while comparison.advance(SLICE) {}
+        let mut unchecked = Vec::new();
+        while comparison.advance_with(SLICE, &mut |_, run| unchecked.push(skipped(run, lang))) {}
         if self.json {
             for row in ask::comparison_rows(&comparison) {
                 unless_gone(writeln!(out, "{row}"))?;
@@ -97,8 +98,8 @@ impl Compare {
             );
             unless_gone(writeln!(out, "{note}"))?;
         }
-        for row in comparison.rows() {
-            if let Some(note) = skipped(&*row.scenario.run(), lang) {
+        for (row, note) in comparison.rows().iter().zip(unchecked) {
+            if let Some(note) = note {
                 unless_gone(writeln!(out, "{}: {note}", row.entry.id))?;
             }
         }

@@ -1,7 +1,7 @@
 //! Chooses the main gain and the main cost of an edit.
 
 use super::describe::ms;
-use super::diff::{aspects, is_alike, is_same_aspect};
+use super::diff::{FEW_REQUESTS, aspects, is_alike, is_same_aspect};
 use super::subject::{Focus, new_failures};
 use super::traits::Topic;
 use super::{Difference, Effect, Fact};
@@ -113,7 +113,7 @@ impl Comparison {
             let mut differences = self
                 .aspects
                 .iter()
-                .filter(|one| one.topic() == *topic && one.effect != Effect::Neither)
+                .filter(|one| one.topic() == *topic && !is_alike(&one.original, &one.edited))
                 .peekable();
             differences.peek().is_some() && !differences.any(repeats)
         };
@@ -195,7 +195,9 @@ fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -
         Vec::from_iter(periods.map(|(.., cause)| cause.without_elections().id()))
     };
     let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
-    let differs = |one: &Difference| one.topic() == Topic::Outages && one.effect != Effect::Neither;
+    // A few requests are staged, and their fate is not a statistic.
+    let raced = if edited.requests.len() > FEW_REQUESTS { &RACED[..] } else { &[Topic::Outages] };
+    let differs = |one: &Difference| raced.contains(&one.topic()) && one.effect != Effect::Neither;
     aspects.iter().any(differs)
         && !(original.ends_in_outage() || edited.ends_in_outage())
         && (causes(original) == causes(edited) || first_leader(original) != first_leader(edited))
@@ -205,6 +207,10 @@ fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -
 pub(super) fn failures(run: &RunSummary) -> (usize, usize) {
     let disturbed = run.requests.iter().filter(|request| request.is_disturbed());
     (disturbed.clone().filter(|request| request.succeeded().is_none()).count(), disturbed.count())
+}
+
+pub(super) fn successes(run: &RunSummary) -> usize {
+    run.requests.iter().filter_map(Request::succeeded).count()
 }
 
 /// The number of requests that succeed at the first attempt.
@@ -245,20 +251,14 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
         || all
             .iter()
             .any(|aspect| matches!(aspect.edited, Fact::StartUp(_)) && aspect.effect == Effect::Worse);
-    let [before, now] =
-        [original, edited].map(|run| run.requests.iter().filter_map(Request::succeeded).count());
+    let [before, now] = [original, edited].map(successes);
     let wrong_replies =
         |run: &RunSummary| run.requests.iter().filter(|one| one.is_lost || one.is_stale).count();
     for aspect in &mut all {
         let is_void = match aspect.topic() {
             Topic::Requests => {
                 aspect.effect = requests;
-                let is_lost_now = |old: &&Request| {
-                    edited
-                        .requests
-                        .iter()
-                        .any(|one| one.is_lost && one.operation.command == old.operation.command)
-                };
+                let is_lost_now = |old: &&Request| edited.counterpart(old).is_some_and(|one| one.is_lost);
                 wrong_replies(edited) > wrong_replies(original)
                     || requests == Effect::Better
                         && new_failures(original, edited).first().is_some_and(is_lost_now)
@@ -307,18 +307,8 @@ fn main_gain<'a>(
     let least_important = match cost.map(Difference::topic) {
         // A cluster that is stuck can only be safer.
         Some(Topic::Liveness) => Topic::Safety,
-        Some(Topic::Safety | Topic::Overlap | Topic::Staleness | Topic::Requests | Topic::Outages) => {
-            Topic::Latency
-        }
-        Some(
-            Topic::Result
-            | Topic::Replies
-            | Topic::Tolerance
-            | Topic::Latency
-            | Topic::QuorumSize
-            | Topic::Leaders,
-        )
-        | None => Topic::Leaders,
+        Some(topic) if topic <= Topic::Outages && topic != Topic::Result => Topic::Latency,
+        Some(_) | None => Topic::Leaders,
     };
     let is_news = |aspect: &&Difference| {
         let is_neutral = matches!(aspect.topic(), Topic::Result | Topic::Replies | Topic::Leaders)

@@ -52,7 +52,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::WaitingForReplica(nodes) => {
             said!(
                 lang,
-                "writes are waiting for an acknowledgement from {nodes}",
+                "a write would wait for an acknowledgement from {nodes}",
                 nodes = listed_with_and(nodes, lang)
             )
         }

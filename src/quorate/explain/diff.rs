@@ -7,6 +7,9 @@ use crate::model::{Outcome, Time};
 use crate::verdict::{Request, RunResult, RunSummary};
 use std::mem::discriminant;
 
+/// With more requests than this, their replies and timeouts differ by chance.
+pub(super) const FEW_REQUESTS: usize = 8;
+
 /// Whether a difference is a gain or a cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
@@ -80,9 +83,7 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
 
 /// The first request that is answered in both runs, but differently.
 fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference> {
-    /// With more requests than this, replies differ by chance.
-    const FEW: usize = 8;
-    if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW {
+    if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW_REQUESTS {
         return None;
     }
     let reply = |one: &Request| match (one.operation.command.op.value(), one.operation.returned?.2) {
@@ -96,8 +97,7 @@ fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference>
         _ => None,
     };
     edited.requests.iter().find_map(|now| {
-        let before = original.requests.iter().find(|one| one.operation.command == now.operation.command)?;
-        let (original, edited) = (reply(before)?, reply(now)?);
+        let (original, edited) = (reply(original.counterpart(now)?)?, reply(now)?);
         (original != edited).then(|| Difference {
             original,
             edited,

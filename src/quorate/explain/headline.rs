@@ -1,6 +1,6 @@
 //! Puts the main gain and the main cost into words.
 
-use super::comparison::{failures, first_tries};
+use super::comparison::{failures, first_tries, successes};
 use super::describe::{
     LISTED_MAX, impairment, leadership, listed_with_and, mean, ms, read_value, request, sentence, sequence,
 };
@@ -9,7 +9,7 @@ use super::subject::new_failures;
 use super::traits::Topic;
 use super::{Comparison, Difference, Effect, Fact, Period, Subject};
 use crate::model::{Lang, Text, said};
-use crate::verdict::{Impairment, Request, RequestOutcome, RunResult};
+use crate::verdict::{Impairment, RequestOutcome, RunResult};
 
 /// What is said about two runs without a difference.
 pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
@@ -208,11 +208,9 @@ impl Comparison {
         let is_hopeless = writes().count() > 1
             && writes().all(|one| one.succeeded().is_none())
             && worse.iter().any(|one| one.is_write());
-        let now =
-            |old: &Request| edited.requests.iter().find(|one| one.operation.command == old.operation.command);
         let single = match (effect, &worse[..], &better[..]) {
             (Effect::Worse, [one], _) => Some(*one),
-            (Effect::Better, [], [one]) => now(one).filter(|one| one.succeeded().is_some()),
+            (Effect::Better, [], [one]) => edited.counterpart(one).filter(|one| one.succeeded().is_some()),
             _ => None,
         };
         let [(failed_before, _), (failed, _)] = [original, edited].map(failures);
@@ -242,8 +240,7 @@ impl Comparison {
                 )
             }
             None if failures(original) == failures(edited) => {
-                let [before, now] =
-                    [original, edited].map(|run| run.requests.iter().filter_map(Request::succeeded).count());
+                let [before, now] = [original, edited].map(successes);
                 said!(lang, "the number of completed requests goes from {before} to {now}", before, now)
             }
             None => said!(

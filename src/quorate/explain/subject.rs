@@ -79,7 +79,7 @@ impl Focus {
             (Topic::Overlap | Topic::Tolerance | Topic::QuorumSize, _)
             | (_, Fact::StartUp(_) | Fact::Convergence(_)) => false,
             (_, Fact::Point(_, occurs)) => !occurs,
-            (_, Fact::Outage(None)) => true,
+            (_, now @ Fact::Outage(_)) => now.cost() < aspect.original.cost(),
             (Topic::Leaders, _) => successor(&edited.leaders, &original.leaders).is_none(),
             (Topic::Safety, now) if !now.is_alarming() => true,
             _ => aspect.effect == Effect::Better,
@@ -94,8 +94,11 @@ impl Focus {
                 let lost = run.requests.iter().filter(|one| one.is_lost).min_by_key(is_lost_there);
                 lost.map_or(Subject::Violation, |write| Subject::Loss(*write))
             }
-            (Topic::Liveness, _) | (_, Fact::EndsInOutage(_)) => {
-                Period::last(run).map(Subject::Outage).or_else(|| request().map(Subject::Request))?
+            (Topic::Liveness, _)
+            | (_, Fact::EndsInOutage(_) | Fact::Result(None | Some(RunResult::Unanswered))) => {
+                let blocked =
+                    Period::last(run).map(Subject::Outage).or_else(|| request().map(Subject::Request));
+                blocked.unwrap_or(Subject::Result)
             }
             (Topic::Overlap | Topic::Tolerance | Topic::QuorumSize, fact) => {
                 Subject::Rules(fact.clone(), aspect.effect)
@@ -106,10 +109,6 @@ impl Focus {
             (_, Fact::Result(Some(RunResult::Holders(_)))) => {
                 successor(&run.lock_holders, &other.lock_holders).map_or(Subject::Result, Subject::Takeover)
             }
-            (_, Fact::Result(None | Some(RunResult::Unanswered))) => Period::last(run)
-                .map(Subject::Outage)
-                .or_else(|| request().map(Subject::Request))
-                .unwrap_or(Subject::Result),
             (Topic::Result, _) | (_, Fact::Convergence(_)) => Subject::Result,
             (Topic::Requests, _) => {
                 let one = request().or_else(|| unfinished(run, other)).map(Subject::Request);
@@ -117,7 +116,7 @@ impl Focus {
             }
             (_, Fact::StartUp(_)) => Subject::Takeover(*run.leaders.first()?),
             (Topic::Outages, _) => outage()?,
-            (Topic::Latency, _) => slowest(run)?,
+            (Topic::Latency, _) => Subject::Request(*run.requests.iter().max_by_key(|one| latency(one))?),
             (Topic::Leaders, _) => Subject::Takeover(successor(&run.leaders, &other.leaders)?),
         };
         let at = match &subject {
@@ -169,10 +168,6 @@ fn latency(request: &Request) -> Option<u64> {
     Some((request.succeeded()? - request.operation.called).0)
 }
 
-fn slowest(run: &RunSummary) -> Option<Subject> {
-    run.requests.iter().max_by_key(|one| latency(one)).copied().map(Subject::Request)
-}
-
 /// The request that takes the most additional time in `run`.
 fn most_delayed(run: &RunSummary, other: &RunSummary) -> Option<Subject> {
     let known: BTreeMap<_, _> =
@@ -181,13 +176,13 @@ fn most_delayed(run: &RunSummary, other: &RunSummary) -> Option<Subject> {
     run.requests.iter().max_by_key(delay).copied().map(Subject::Request)
 }
 
-/// A request that only the `other` run completes, if both send the same ones. Otherwise any request may be the last.
+/// A request that only the `other` run completes, although both send it at the same time.
 fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request> {
-    let both =
-        run.requests.iter().zip(&other.requests).filter(|_| run.requests.len() == other.requests.len());
-    both.filter(|(own, other)| own.ended().is_none() && other.succeeded().is_some())
-        .map(|(own, _)| *own)
-        .next()
+    let completes = |own: &Request, theirs: &Request| {
+        theirs.operation.called == own.operation.called && theirs.succeeded().is_some()
+    };
+    let mut both = run.requests.iter().zip(&other.requests);
+    Some(*both.find(|(own, theirs)| own.ended().is_none() && completes(own, theirs))?.0)
 }
 
 /// The first of some tenures at which their sequence of nodes leaves that of others.

@@ -3,7 +3,7 @@
 use super::{Said, Stop};
 use crate::model::{Lang, Span, Time, said};
 use crate::scenario::TOLD_MAX;
-use crate::sim::{Cluster, Detail, Intervention, Kind, Loss, MessageName, Record, Sieve, Which};
+use crate::sim::{Cluster, Detail, Intervention, Kind, Loss, MessageName, Record, Sieve, Vain, Which};
 use crate::view::names;
 
 /// The most manual actions that are told.
@@ -60,7 +60,13 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option
     if let Detail::Hand { timer, put_off, in_vain } = record.detail() {
         let timer = spec.timers.get(usize::from(timer))?.label;
         return Some(match in_vain {
-            Some(_) => said!(
+            Some(Vain::Paused | Vain::Down) => said!(
+                lang,
+                "A manual action on {me}’s timer “{timer}” has no effect, because {me} is not running.",
+                me,
+                timer
+            ),
+            Some(Vain::Idle) => said!(
                 lang,
                 "A manual action on {me}’s timer “{timer}” has no effect, because the timer is not running.",
                 me,

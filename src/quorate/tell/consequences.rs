@@ -225,17 +225,42 @@ pub(super) fn add_to(
     caption.small = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ");
 }
 
-/// Says why writes continue, if an event begins a fault that takes votes away and causes no outage.
+/// Says why writes continue, if an event begins a fault that causes no outage.
 fn margin(summary: &RunSummary, event: u32, run: &dyn Cluster, lang: Lang) -> Option<String> {
-    let first = run.trace().event(event).first()?;
-    let Detail::Fault { which, opens: true } = first.detail() else { return None };
-    let state = Connectivity::at(run, !summary.leaders.is_empty(), first.at());
-    let (votes, needed, total) =
-        state.margin().filter(|_| !summary.outages.iter().any(|outage| outage.covers(first.at())))?;
-    let takes_votes = state.without(which).margin().is_some_and(|(before, ..)| before > votes);
-    takes_votes.then(|| {
-        said!(lang, "{votes} of {total} votes remain, and a quorum needs {needed}.", votes, total, needed)
-    })
+    let Detail::Fault { which, opens: true } = run.trace().event(event).first()?.detail() else {
+        return None;
+    };
+    let fault = &run.plan().faults[which];
+    if summary.outages.iter().any(|outage| outage.covers(fault.from)) {
+        return None;
+    }
+    if matches!(fault.kind, FaultKind::Slow { .. } | FaultKind::Loss { .. }) {
+        let mut affected = summary.requests.iter().filter(|one| {
+            one.ended().is_none_or(|at| at > fault.from)
+                && fault.until.is_none_or(|until| one.operation.called < until)
+        });
+        let longest =
+            affected.clone().map(|one| one.ended().unwrap_or(summary.end) - one.operation.called).max()?;
+        let is_harmless = summary.verdict.findings.is_empty() && !affected.any(Request::is_disturbed);
+        return is_harmless.then(|| {
+            said!(
+                lang,
+                "No request waits longer than {ms} ms, so none times out.",
+                ms = longest.as_ms().ceil()
+            )
+        });
+    }
+    let now = Connectivity::at(run, !summary.leaders.is_empty(), fault.from);
+    let before = now.clone().without(which);
+    if let Some(((votes, needed, total), (earlier, ..))) = now.margin().zip(before.margin()) {
+        return (votes < earlier).then(|| {
+            said!(lang, "{votes} of {total} votes remain, and a write needs {needed}.", votes, total, needed)
+        });
+    }
+    let missing = before.served(&summary.shards).minus(now.served(&summary.shards));
+    let [(node, _)] = now.writers()[..] else { return None };
+    let nodes = explain::listed_with_and(missing, lang);
+    (!missing.is_empty()).then(|| said!(lang, "{node} can acknowledge writes without {nodes}.", node, nodes))
 }
 
 /// Says how often a step is repeated after the last time that it is narrated as routine.
@@ -317,7 +342,7 @@ pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn C
     caption.text = sentences.join(lang.marks().space);
     let cause = Cause::of_outage(scenario, run, summary.end).map(|cause| cause.text(lang));
     // Averaging, and a protocol that has decided, have no writes and thus no outage.
-    let missed = || Some(summary.missed_deadline.as_ref().filter(|_| summary.is_stuck())?.sentence(lang));
+    let missed = || Some(run.stuck().last().filter(|_| summary.is_stuck())?.witness.sentence(lang));
     // The result of a goal is told without technical terms, which a cause cannot do.
     caption.small = cause.or_else(missed).filter(|_| scenario.goals().next().is_none()).unwrap_or_default();
     if summary.verdict.failure().is_some() {

@@ -129,7 +129,7 @@ impl<'a> Connectivity<'a> {
     }
 
     /// The nodes that could acknowledge a write, each with the servers that it reaches.
-    pub(super) fn writers(&self) -> Vec<(NodeId, NodeSet)> {
+    pub(crate) fn writers(&self) -> Vec<(NodeId, NodeSet)> {
         let can_write = |node: &Node<'_>| match self.needs_leader {
             true => node.leads && self.leader_lack(node).is_none(),
             false => self.lack(node, node.reach, u8::MAX).is_none(),
@@ -141,7 +141,7 @@ impl<'a> Connectivity<'a> {
     }
 
     /// The servers that reach a node of each shard that could acknowledge a write.
-    pub(super) fn served(&self, shards: &[NodeSet]) -> NodeSet {
+    pub(crate) fn served(&self, shards: &[NodeSet]) -> NodeSet {
         let writers = self.writers();
         let of_shard = |shard: &NodeSet| {
             let own = writers.iter().filter(|(node, _)| shard.contains(*node));
@@ -155,8 +155,14 @@ impl<'a> Connectivity<'a> {
     pub(crate) fn margin(&self) -> Option<(u32, u32, u32)> {
         let of_writer = |(id, _): (NodeId, NodeSet)| {
             let Node { path, rule, reach, .. } = &self.nodes[id.index()];
-            let phase = (0..rule.phases().min(8))
-                .rfind(|phase| path.phases >> phase & 1 == 1 && !path.may_vote_no)?;
+            let mut phases =
+                (0..rule.phases().min(8)).filter(|phase| path.phases >> phase & 1 == 1 && !path.may_vote_no);
+            // A leader only needs the last phase.
+            let phase = if self.needs_leader {
+                phases.next_back()
+            } else {
+                phases.max_by_key(|phase| rule.threshold(*phase))
+            }?;
             let (votes, needed) =
                 rule.other(phase).is_none().then(|| rule.count(phase, reach.and(path.voters)))?;
             Some((votes.0, needed.0, rule.weight(path.voters.and(rule.voters())).0))

@@ -7,7 +7,7 @@ use super::connectivity::Connectivity;
 use super::{Request, RequestOutcome};
 use crate::check::{Service, shards, writes_end};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{ClientPlan, Cluster, FaultKind, Kind, Operation};
+use crate::sim::{ClientPlan, Cluster, FaultKind, Kind, Operation, Record, Sieve};
 use std::collections::BTreeSet;
 
 /// The time that start-up may take besides five round trips, if the first leader is appointed and not elected.
@@ -153,6 +153,20 @@ pub(super) fn find(
     let needs_leader = run.spec().roles.iter().any(|role| role.is_office())
         && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
     let mut outages: Vec<Outage> = Vec::new();
+    // The first moment of a gap at which something hinders writes, with the cause.
+    let state = |at: Time| Connectivity::at(run, needs_leader, at);
+    let hindrance = |(from, until): (Time, Time)| {
+        let starts = run.plan().faults.iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
+        let hindered = |at| Some((at, state(at).hindrance(&shards)?));
+        [from].into_iter().chain(starts).filter_map(hindered).min_by_key(|(at, _)| *at)
+    };
+    // Start-up also ends when slow or lossy links keep the first election from finishing.
+    let slow_start = |outage: &Outage| {
+        let election = outage.phases.iter().find(|phase| phase.cause == OutageCause::Electing)?.from.0;
+        let (from, _) =
+            (election + GAP_MAX < outage.until).then(|| hindrance((election, outage.until)))??;
+        outage.within(from, outage.until, run)
+    };
     let of_shards = infer(run, &shards, needs_leader);
     for (index, inferred) in of_shards.iter().enumerate() {
         let is_own = |one: &&Request| {
@@ -162,7 +176,9 @@ pub(super) fn find(
         };
         let writes: Vec<&Request> = requests.iter().filter(is_own).collect();
         let is_stuck = service == Service::Stuck;
-        let known = inferred.iter().filter_map(|outage| after_start_up(outage, run, is_stuck));
+        let known = inferred
+            .iter()
+            .filter_map(|outage| after_start_up(outage, run, is_stuck).or_else(|| slow_start(outage)));
         let mut own: Vec<Outage> =
             known.flat_map(|outage| unrefuted(outage, &writes, is_stuck, run)).collect();
         own.retain(|outage| !(service == Service::Serving && is_unnoticed_takeover(outage, &writes, run)));
@@ -177,20 +193,18 @@ pub(super) fn find(
                 own.iter().chain(elsewhere.iter().copied()).map(|outage| (outage.from(), outage.until)),
             )
         };
-        // The first moment of a gap at which something hinders writes, with the cause.
-        let hindrance = |(from, until): (Time, Time)| {
-            let starts =
-                run.plan().faults.iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
-            let hindered = |at| Some((at, Connectivity::at(run, needs_leader, at).hindrance(&shards)?));
-            [from].into_iter().chain(starts).filter_map(hindered).min_by_key(|(at, _)| *at)
-        };
         let observed = |gap, cause| Outage::observed(shards[index], gap, cause, run);
         for gap in unexplained(explained(&own), &writes, is_stuck, run) {
             own.push(observed(gap, hindrance(gap).map_or(OutageCause::Other, |(_, cause)| cause)));
         }
-        for gap in long_gaps(explained(&own), &writes, run) {
+        for (called, gap) in long_gaps(explained(&own), &writes, run) {
+            // A client that only asks nodes which cannot serve it says nothing about the links.
+            let is_received = &mut |_, call: &Record| state(call.at()).served(&shards).contains(call.node);
+            let calls = [called, Time(gap.1.0 - GAP_MAX.0 / 2)]
+                .map(|at| run.trace().records().partition_point(|record| record.at() < at));
             if let Some((from, cause @ (OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_)))) =
                 hindrance(gap)
+                && run.trace().first(calls[0]..calls[1], &Sieve::of(&[Kind::Call]), is_received).is_some()
             {
                 own.push(observed((from, gap.1), cause));
             }
@@ -200,7 +214,7 @@ pub(super) fn find(
         outages.extend(own.iter().filter_map(|outage| outage.within(Time(0), end, run)));
     }
     if ends_stuck && end == run.computed() && outages.iter().all(|outage| outage.end_event.is_some()) {
-        let state = Connectivity::at(run, needs_leader, end);
+        let state = state(end);
         let lacking = shards.iter().find_map(|shard| Some((*shard, state.outage(*shard)?)));
         let hindered = || (shards[0], state.hindrance(&shards).unwrap_or(OutageCause::Other));
         let (shard, cause) = lacking.unwrap_or_else(hindered);
@@ -220,7 +234,9 @@ fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster
     let mut permanent =
         run.plan().faults.iter().filter(|fault| fault.until.is_none() && fault.from <= outage.from());
     permanent.any(|fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == coordinator))
-        && writes.iter().all(|write| write.ended().is_some_and(|at| at <= outage.from()))
+        && writes
+            .iter()
+            .all(|write| write.ended().is_some_and(|at| at <= outage.from() + run.plan().round_trip()))
 }
 
 /// Returns the intervals of each shard in which no node has what it needs, start-up included.
@@ -391,8 +407,12 @@ fn unexplained(
 }
 
 /// Returns the long intervals outside the `explained` ones in which no write is acknowledged, each from the time at which a
-/// write is waiting.
-fn long_gaps(mut explained: Vec<(Time, Time)>, writes: &[&Request], run: &dyn Cluster) -> Vec<(Time, Time)> {
+/// write is waiting, and with the time at which that was sent.
+fn long_gaps(
+    mut explained: Vec<(Time, Time)>,
+    writes: &[&Request],
+    run: &dyn Cluster,
+) -> Vec<(Time, (Time, Time))> {
     let end = run.computed();
     explained.extend(served(writes, run).map(|(_, at)| (at, at)));
     explained.sort_by_cached_key(|(from, _)| from.0);
@@ -401,12 +421,11 @@ fn long_gaps(mut explained: Vec<(Time, Time)>, writes: &[&Request], run: &dyn Cl
         if until > since + GAP_MAX {
             let is_slow = |one: &&&Request| {
                 let ended = one.ended().unwrap_or(end);
-                ended > since
-                    && !one.is_undelivered
-                    && (one.timed_out.is_some() || ended - one.operation.called > GAP_MAX)
+                ended > since && (one.timed_out.is_some() || ended - one.operation.called > GAP_MAX)
             };
-            let from = writes.iter().find(is_slow).map(|one| one.operation.called.max(since));
-            found.extend(from.filter(|from| *from + Span(GAP_MAX.0 / 2) < until).map(|from| (from, until)));
+            let called = writes.iter().find(is_slow).map(|one| one.operation.called);
+            let gap = called.map(|called| (called, (called.max(since), until)));
+            found.extend(gap.filter(|(_, (from, _))| *from + Span(GAP_MAX.0 / 2) < until));
         }
         since = since.max(next);
     }

@@ -7,7 +7,7 @@ use super::{Configuration, Connectivity, Finding, Impairment, Verdict, lost};
 use crate::check::{Point, Service, Sometimes, shards, writes_end};
 use crate::model::late::{Functions, Late};
 use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Value, Witness};
-use crate::sim::{Cluster, Detail, Kind};
+use crate::sim::{Cluster, Detail, FaultKind, Kind};
 use std::sync::Arc;
 
 /// What happened in a run.
@@ -18,8 +18,7 @@ pub struct RunSummary {
     pub verdict: Verdict,
     /// The evidence for the first violation.
     pub witness: Option<Witness>,
-    /// The evidence for the last liveness property that has missed its deadline.
-    pub missed_deadline: Option<Witness>,
+
     /// The faults that begin within the run.
     pub impairments: Vec<Impairment>,
     /// The nodes of each shard.
@@ -40,7 +39,7 @@ pub struct RunSummary {
     pub leaders: Vec<Tenure>,
     /// The periods in which a node holds a lock whose lease has not expired on its own clock, by their start.
     pub lock_holders: Vec<Tenure>,
-    /// The periods in which a participant is in doubt until an outage of its coordinator ends, by their start.
+    /// The periods in which a participant is in doubt until it reaches a coordinator again, by their start.
     pub in_doubt: Vec<Tenure>,
     /// What the protocol has decided, and when; `None` if it keeps a log or a register, or has decided nothing.
     pub result: Option<(RunResult, Time)>,
@@ -128,7 +127,7 @@ impl RunSummary {
             survivors: (is_serving && !is_out).then(|| survivors(run, !leaders.is_empty())).flatten(),
             in_doubt: tenures::in_doubt(run, &outages),
             witness: run.violations().first().map(|violation| violation.witness.clone()),
-            missed_deadline: run.stuck().last().map(|stuck| stuck.witness.clone()),
+
             impairments: faults
                 .map(|fault| Impairment::of(fault, run.plan().manner(fault), run.rule().nodes()))
                 .collect(),
@@ -190,13 +189,17 @@ impl RunSummary {
     }
 }
 
-/// The servers that can continue at the end of a run, and the others; `None` if there is nothing left to write.
+/// The servers that can continue at the end of a run, and the others; `None` if there is nothing left to write, or if
+/// slow links or a split brain leave no clear side.
 fn survivors(run: &dyn Cluster, has_leader: bool) -> Option<[NodeSet; 2]> {
-    let end = run.computed();
-    if writes_end(run).is_some() || !run.plan().faults.iter().any(|fault| fault.lasts_at(end)) {
+    let mut lasting = run.plan().faults.iter().filter(|fault| fault.lasts_at(run.computed())).peekable();
+    lasting.peek().filter(|_| writes_end(run).is_none())?;
+    let state = Connectivity::at(run, has_leader, run.computed());
+    let served = state.served(&shards(run));
+    let is_split = state.writers().iter().all(|(_, reach)| !served.minus(*reach).is_empty());
+    if is_split || lasting.any(|fault| matches!(fault.kind, FaultKind::Slow { .. })) {
         return None;
     }
-    let served = Connectivity::at(run, has_leader, end).served(&shards(run));
     let servers: NodeSet =
         run.write_paths().iter().filter(|change| change.path.is_server).map(|change| change.node).collect();
     Some([served, servers.minus(served)]).filter(|sides| !sides.contains(&NodeSet::EMPTY))

@@ -29,19 +29,20 @@ pub(super) fn leaders(run: &dyn Cluster) -> Vec<Tenure> {
     in_role(run, &|role, leads| leads && role.is_office())
 }
 
-/// The periods in which a participant is still in doubt when an outage of its coordinator ends.
+/// The periods in which a participant is still in doubt when an outage ends that keeps it from its coordinator.
 pub(super) fn in_doubt(run: &dyn Cluster, outages: &[Outage]) -> Vec<Tenure> {
-    let periods = outages.iter().flat_map(Outage::joined_periods);
-    // Without a quorum, no other node can take the place of the coordinator either.
-    let has_coordinator = || run.write_paths().iter().any(|change| change.path.coordinator.is_some());
-    let blocked = periods.filter(|(.., cause)| {
-        matches!(cause, OutageCause::BlockedOnCoordinator(_))
-            || matches!(cause, OutageCause::NoQuorum(_)) && has_coordinator()
-    });
-    let ends: Vec<Time> = blocked.map(|(_, until, _)| until).collect();
-    let mut all = if ends.is_empty() { Vec::new() } else { in_role(run, &|role, _| role.id == "in-doubt") };
-    all.retain(|own| ends.iter().any(|end| own.from.0 < *end && own.until.is_none_or(|(at, _)| at >= *end)));
-    all
+    if outages.is_empty() || run.write_paths().iter().all(|change| change.path.coordinator.is_none()) {
+        return Vec::new();
+    }
+    let periods = Vec::from_iter(outages.iter().flat_map(Outage::joined_periods));
+    let blocks = |own: &Tenure, (_, end, cause): (Time, Time, OutageCause)| {
+        // Without a quorum, no other node can take the place of the coordinator either.
+        let is_apart = matches!(cause, OutageCause::BlockedOnCoordinator(_) | OutageCause::NoQuorum(_))
+            || matches!(cause, OutageCause::WaitingForReplica(nodes) if nodes.contains(own.node));
+        is_apart && own.from.0 < end && own.until.is_none_or(|(at, _)| at >= end)
+    };
+    let all = in_role(run, &|role, _| role.id == "in-doubt").into_iter();
+    all.filter(|own| periods.iter().any(|period| blocks(own, *period))).collect()
 }
 
 /// The periods in which a node has a role that passes a test, which also gets whether the node leads.

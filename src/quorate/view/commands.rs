@@ -16,12 +16,31 @@ fn get(word: &RuleWord, rule: Fact, name: &str) -> Option<u32> {
 pub(crate) fn rule_sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
     let rule = record.rule()?;
     let word = run.spec().rules.get(usize::from(rule.code))?;
-    let slot = get(word, rule, "slot").filter(|_| get(word, rule, "value") == Some(u32::MAX));
-    let command = slot.and_then(|slot| match get(word, rule, "ballot") {
-        Some(ballot) => proposed(run, slot, ballot),
-        None => decided(run, slot),
-    });
-    Some(word.sentence_about(record.node, &rule, command, lang))
+    let lacks = |name: &str| get(word, rule, name) == Some(u32::MAX);
+    let now = lacks("value").then(|| Some(("value", command(record, run)?)));
+    let before = lacks("before").then(|| Some(("before", command(replaced(record, run)?, run)?)));
+    let commands = Vec::from_iter([now, before].into_iter().flatten().flatten());
+    Some(word.sentence_about(record.node, &rule, &commands, lang))
+}
+
+fn fact(record: &Record, name: &str, run: &dyn Cluster) -> Option<u32> {
+    get(run.spec().rules.get(usize::from(record.rule()?.code))?, record.rule()?, name)
+}
+
+/// The command in the slot that the rule in a record is about.
+fn command(record: &Record, run: &dyn Cluster) -> Option<Op> {
+    let slot = fact(record, "slot", run)?;
+    fact(record, "ballot", run).map_or_else(|| decided(run, slot), |ballot| proposed(run, slot, ballot))
+}
+
+/// The last rule by which a node has put a value of another ballot into the slot of a record.
+fn replaced<'a>(record: &Record, run: &'a dyn Cluster) -> Option<&'a Record> {
+    let (trace, rules) = (run.trace(), Sieve::of(&[Kind::Because]).at(record.node));
+    let is_it = &mut |_, other: &Record| {
+        let is_same = |name| fact(other, name, run) == fact(record, name, run);
+        is_same("slot") && !is_same("ballot") && fact(other, "value", run).is_some()
+    };
+    Some(&trace.records()[trace.last(0..trace.after(record.at()), &rules, is_it)?])
 }
 
 fn decided(run: &dyn Cluster, slot: u32) -> Option<Op> {
@@ -32,9 +51,7 @@ fn decided(run: &dyn Cluster, slot: u32) -> Option<Op> {
 /// The command that is proposed for a slot in a ballot. The first rule with both is the proposal: of a client's request, of
 /// what an earlier ballot has proposed, or else of a no-op.
 fn proposed(run: &dyn Cluster, slot: u32, mut ballot: u32) -> Option<Op> {
-    let (trace, rules) = (run.trace(), run.spec().rules);
-    let fact =
-        |record: &Record, name: &str| get(rules.get(usize::from(record.rule()?.code))?, record.rule()?, name);
+    let (trace, fact) = (run.trace(), |record: &Record, name: &str| fact(record, name, run));
     for _ in 0..BALLOTS_MAX {
         let is_about = &mut |_, record: &Record| {
             (fact(record, "slot"), fact(record, "ballot")) == (Some(slot), Some(ballot))

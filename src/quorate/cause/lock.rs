@@ -1,0 +1,95 @@
+//! Explains another history of a lock by what a client holds when a fault stops it. A lease expires without any round.
+
+use super::account::Account;
+use super::run::{Run, at_ms};
+use crate::model::{NodeId, NodeSet, Notice, Time};
+use crate::scenario::{Words, words};
+use crate::sim::{Fault, FaultKind, Sieve};
+use crate::verdict::ImpairmentKind;
+use std::mem::discriminant;
+
+/// What becomes of a client's lease while a fault stops that client.
+#[derive(Clone, Copy)]
+enum Lease {
+    NotAcquired,
+    /// It has ended at this time, before the fault.
+    Ended(Time),
+    /// It outlasts the fault, or the run.
+    Valid,
+    /// It expires at this time, during the fault.
+    Expires(Time),
+    /// The client crashes with it.
+    Orphaned,
+}
+
+impl Run<'_> {
+    /// Explains the first fault that meets a client's lease in another way than in the original run.
+    pub(super) fn other_lease(&self, original: &Run<'_>) -> Option<Account> {
+        let holders = self.summary.lock_holders.iter().chain(&original.summary.lock_holders);
+        self.cluster.plan().faults.iter().filter(|fault| self.is_relevant(fault)).find_map(|fault| {
+            let node = holders.clone().map(|holder| holder.node).find(|node| {
+                self.impairment(fault).stops(*node)
+                    || self.impairment(fault).kind == ImpairmentKind::CutOff(NodeSet::only(*node))
+            })?;
+            let now = self.lease(node, fault);
+            let before = self.former_self(fault).map(|old| (original.lease(node, old), old));
+            let differs = match before {
+                Some((before, _)) => discriminant(&before) != discriminant(&now),
+                None => matches!(now, Lease::Expires(_) | Lease::Orphaned),
+            };
+            differs.then(|| {
+                let before = before.map(|(lease, old)| Account::of(original.lease_clause(lease, node, old)));
+                let account = Account::of(self.lease_clause(now, node, fault)).blaming([fault]);
+                let next = self.step_after(node, fault).filter(|_| !matches!(now, Lease::Ended(_)));
+                account.then(next).and(before.map(Account::of_original))
+            })
+        })
+    }
+
+    fn lease(&self, node: NodeId, fault: &Fault) -> Lease {
+        let mut holders = self.summary.lock_holders.iter();
+        let Some(tenure) = holders.rfind(|holder| holder.node == node && holder.from.0 < fault.from) else {
+            return Lease::NotAcquired;
+        };
+        match tenure.until.map(|(at, _)| at) {
+            Some(at) if at < fault.from => Lease::Ended(at),
+            _ if matches!(fault.kind, FaultKind::Crash { .. }) => Lease::Orphaned,
+            Some(at) if fault.lasts_at(at) => Lease::Expires(at),
+            Some(_) | None => Lease::Valid,
+        }
+    }
+
+    fn lease_clause(&self, lease: Lease, node: NodeId, fault: &Fault) -> Words {
+        let (state, fault) = (self.state(fault), self.dated(fault));
+        match lease {
+            Lease::NotAcquired => words!("{fault} begins before {node} has acquired the lock", fault, node),
+            Lease::Ended(at) => {
+                words!(
+                    "{node} only holds the lock until {ms} ms, before {fault}",
+                    node,
+                    ms = at_ms(at),
+                    fault
+                )
+            }
+            Lease::Valid => words!("{state} while it holds the lock, but its lease stays valid", state),
+            Lease::Expires(at) => {
+                words!(
+                    "{state} while it holds the lock, and its lease expires at {ms} ms",
+                    state,
+                    ms = at_ms(at)
+                )
+            }
+            Lease::Orphaned => {
+                words!("{fault} comes while {node} holds the lock, so it is not released", fault, node)
+            }
+        }
+    }
+
+    /// The first notable step of a node after a fault.
+    fn step_after(&self, node: NodeId, fault: &Fault) -> Option<Words> {
+        let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable).at(node);
+        let step =
+            self.cluster.trace().first(self.first_at(fault.until?)..usize::MAX, &steps, &mut |_, _| true)?;
+        Some(self.timed_step(step))
+    }
+}
