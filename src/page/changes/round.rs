@@ -46,19 +46,22 @@ fn row(host: &Host, name: Text, bar: Option<&VotesBar>, main: &VotesBar, lang: L
     // Another node may ask in the other run.
     let asker = (bar.asker != main.asker).then(|| format!("{}{}", host.name(bar.asker), lang.marks().colon));
     let result = host.named(&note.map_or(bar.summary.get(lang).to_owned(), |note| format!("✓ {note}")));
-    // A round that is still open at the end of the run has not got its votes either.
-    let mark = if bar.is_won || result.ends_with('✗') { "" } else { " ✗" };
-    let result = asker.unwrap_or_default() + &result + mark;
+    let result = asker.unwrap_or_default() + &result;
+    // Votes that are missing for one reason share a cell, which leaves room to name that reason.
+    let groups = bar.shares.chunk_by(|one, next| {
+        one.answer != Answer::Yes && (one.answer, &one.note) == (next.answer, &next.note)
+    });
     html! {
         <>
             <span>{ name.get(lang) }</span>
-            <span class="deciding-bar" style={threshold}>{ for bar.shares.iter().map(|one| share(host, one, bar.shares.len() <= NAMED_MAX, lang)) }</span>
+            <span class="deciding-bar" style={threshold}>{ for groups.map(|group| cell(host, group, bar.shares.len() <= NAMED_MAX, lang)) }</span>
             <span class={if bar.is_won { "won" } else { "failed" }}>{ result }</span>
         </>
     }
 }
 
-fn share(host: &Host, share: &Share, is_named: bool, lang: Lang) -> Html {
+fn cell(host: &Host, group: &[Share], is_named: bool, lang: Lang) -> Html {
+    let (share, votes) = (&group[0], group.iter().map(|one| one.votes).sum::<u32>());
     let fate = match share.answer {
         Answer::Yes => text!("counted"),
         Answer::Late => text!("late"),
@@ -68,13 +71,15 @@ fn share(host: &Host, share: &Share, is_named: bool, lang: Lang) -> Html {
         Answer::Lost => text!("lost"),
         Answer::Waiting | _ => text!("no reply"),
     };
-    let (name, note) = (host.name(share.node), host.named(share.note.get(lang)));
+    let name = Vec::from_iter(group.iter().map(|one| host.name(one.node).to_string())).join(" ");
+    let note = host.named(share.note.get(lang));
     let is_obstacle = !matches!(share.answer, Answer::Yes | Answer::Late | Answer::Waiting);
-    let detail = if note.is_empty() && is_obstacle { fate.get(lang) } else { &note };
+    let detail = if note.is_empty() && share.answer != Answer::Yes { fate.get(lang) } else { &note };
     let whole = format!("{name}{}{} {note}", lang.marks().colon, fate.get(lang));
     html! {
-        <span class={classes!(share.answer.name(), is_obstacle.then_some("missing"))} style={format!("flex-grow: {}", share.votes)} title={whole.trim().to_owned()} role="img" aria-label={whole.trim().to_owned()}>
-            if is_named { <span>{ name }</span><span>{ detail }</span> }
+        <span class={classes!(share.answer.name(), is_obstacle.then_some("missing"))} style={format!("flex-grow: {votes}")} title={whole.trim().to_owned()} role="img" aria-label={whole.trim().to_owned()}>
+            if is_named { <span>{ name }</span> }
+            if is_named || group.len() > 1 { <span>{ detail }</span> }
         </span>
     }
 }

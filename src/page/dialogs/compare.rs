@@ -173,6 +173,10 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<(&Figures, &D
             let own = host.read(|session| session.scenario().entry == entry);
             host.act(Action::Edit(Edit::Beside((!own).then_some(entry)), None));
             on_close.emit(());
+            // The Watch view shows only one of the two runs.
+            if !own && host.is_told() {
+                host.show_stage();
+            }
         })
     };
     let label = say(texts::SIDE_BY_SIDE_NAME, lang, &[("protocol", name)]);
@@ -234,6 +238,11 @@ fn cells(
         [downtime.own, downtime.range.0, downtime.range.1].map(|us| (us + 500) / 1_000 * 1_000);
     let range = if least == most { String::new() } else { format!(" ({})", words::span_range(least, most)) };
     let away = words::span(own) + &range;
+    let away = if downtime.spares_leader && own == 0 {
+        say(texts::LEADER_SPARED, lang, &[("time", &away)])
+    } else {
+        away
+    };
     vec![
         (format!("{} / {}", number(figures.answered), number(figures.asked)), ""),
         (number(figures.refused), if figures.refused > 0 { "later" } else { "" }),

@@ -28,6 +28,7 @@ words! {
     COL_BYTES: "Bytes";
     COL_AWAY: "Unavailable";
     COL_OUTAGES: "Outage time";
+    LEADER_SPARED: "{time}, leader not hit";
     COL_BROKEN: "Violations";
     HELP_ANSWERED: "requests that received a reply other than a rejection, out of all requests sent";
     HELP_REFUSED: "requests that were rejected or timed out, counting each timeout separately. A write counts as rejected if a different value was decided";
@@ -37,7 +38,7 @@ words! {
     HELP_ROUNDS: "median number of round trips between nodes per write, calculated as half the length of the message chain from request to reply";
     HELP_MESSAGES: "messages between nodes, and messages to or from clients";
     HELP_BYTES: "estimated as 16 bytes per message between nodes, plus 4 bytes per field, plus the payload (commands, log entries, versions, snapshots)";
-    HELP_OUTAGES: "total time after start-up in which no node could acknowledge a write, as on the timeline. The parentheses give the range with six other seeds. Where the ranges of two protocols overlap, their difference may be luck";
+    HELP_OUTAGES: "total time after start-up in which no node could acknowledge a write, as on the timeline. The parentheses give the range with six other seeds. Where the ranges of two protocols overlap, or the faults hit only one protocol’s leader, their difference may be luck";
     COMPARE_NOTE: "How these metrics are calculated";
     CUT_SHORT_ROW: "stopped at the size limit";
     NOTHING_BROKE: "none";

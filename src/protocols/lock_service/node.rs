@@ -197,7 +197,8 @@ impl Protocol for LockService {
                 }
                 _ => None,
             });
-            card.row(text!("held by"), holder);
+            // The servers keep a grant after its lease has expired, so it does not say who holds the lock.
+            card.row(text!("granted to"), holder);
         }
         let own = (&self.client.section, &self.disk);
         locking::picture::card::<Self>(&config.terms.crew, self.me, own, (config.set.lease, now), card);

@@ -1,6 +1,7 @@
 //! The total time of a run's outages, and how much of it is luck.
 
 use crate::model::sliced::{Sliced, pause};
+use crate::model::{NodeId, Time};
 use crate::scenario::{Scenario, is_short};
 use crate::sim::{Cluster, Progress};
 use crate::verdict::RunSummary;
@@ -19,12 +20,25 @@ pub struct Downtime {
     pub own: u64,
     /// The least and the greatest time with that and a few other seeds. A large run is not repeated.
     pub range: (u64, u64),
+    /// Whether faults stop or cut off nodes, but none of them while it leads. Other seeds need not show this luck, because a
+    /// protocol may always elect the same node.
+    pub spares_leader: bool,
 }
 
 impl Downtime {
     /// Begins to repeat a finished run with other seeds. A run without faults is not repeated.
     pub(crate) fn of(scenario: &Scenario, run: &dyn Cluster) -> Sliced<Self> {
-        let (own, scenario) = (RunSummary::of(run).downtime().0, scenario.clone());
+        let (summary, scenario) = (RunSummary::of(run), scenario.clone());
+        let is_hit = |node: NodeId, from: Time, until: Time| {
+            summary.impairments.iter().any(|fault| fault.silences(node) && fault.overlaps(from, until))
+        };
+        let spares_leader = !summary.leaders.is_empty()
+            && scenario.nodes().any(|node| is_hit(node, Time(0), summary.end))
+            && !summary
+                .leaders
+                .iter()
+                .any(|own| is_hit(own.node, own.from.0, own.until.map_or(summary.end, |(at, _)| at)));
+        let own = summary.downtime().0;
         let has_faults = !run.plan().faults.is_empty() || run.plan().network.loss_ppm > 0;
         let seeds = if is_short(run) && has_faults { SEEDS } else { 0 };
         Sliced::new(async move {
@@ -38,7 +52,7 @@ impl Downtime {
                 range = (range.0.min(other), range.1.max(other));
                 pause().await;
             }
-            Self { own, range }
+            Self { own, range, spares_leader }
         })
     }
 }

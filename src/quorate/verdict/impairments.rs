@@ -77,6 +77,11 @@ impl Impairment {
         self.from <= until && self.until.is_none_or(|end| from < end)
     }
 
+    /// Whether it stops this node, or puts it on the smaller side of a partition.
+    pub(crate) fn silences(&self, node: NodeId) -> bool {
+        self.stops(node) || matches!(self.kind, ImpairmentKind::CutOff(nodes) if nodes.contains(node))
+    }
+
     /// Whether it keeps this node from doing anything.
     #[must_use]
     pub fn stops(&self, node: NodeId) -> bool {

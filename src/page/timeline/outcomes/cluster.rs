@@ -132,12 +132,14 @@ impl Canvas<'_> {
                 let in_doubt =
                     Fact::InDoubt(run.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect());
                 let blocked = in_doubt.kind().map(|_| {
-                    let clause = self.host.named(&in_doubt.clause(self.lang));
-                    [
-                        format!("{whole}{}{clause}", self.lang.marks().semicolon),
-                        clause,
-                        said!(self.lang, "in doubt"),
-                    ]
+                    let mut clause = self.host.named(&in_doubt.clause(self.lang));
+                    let mut short = said!(self.lang, "in doubt");
+                    let first = run.in_doubt.iter().filter(is_blocked).map(|own| own.from.0).min();
+                    if let Some(ms) = first.filter(|at| *at > from).map(|at| at.as_ms().round()) {
+                        [clause, short] =
+                            [clause, short].map(|state| said!(self.lang, "{state} from {ms} ms", state, ms));
+                    }
+                    [format!("{whole}{}{clause}", self.lang.marks().semicolon), clause, short]
                 });
                 let texts = blocked
                     .into_iter()
