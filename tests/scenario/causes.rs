@@ -17,7 +17,7 @@ use quorate::verdict::{Outcome, RunSummary, Service};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-fn scenario(mut document: Value) -> Scenario {
+pub(super) fn scenario(mut document: Value) -> Scenario {
     document["version"] = json!(1);
     from_json(&document.to_string()).expect("a scenario")
 }
@@ -46,7 +46,7 @@ fn narration(document: Value) -> String {
 }
 
 #[track_caller]
-fn assert_has(text: &str, part: &str) {
+pub(super) fn assert_has(text: &str, part: &str) {
     assert!(text.contains(part), "“{part}” is missing from:\n{text}");
 }
 
@@ -60,7 +60,7 @@ const fn crash(node: u8) -> FaultKind {
     FaultKind::Crash { node: NodeId(node), amnesia: false }
 }
 
-fn bars(session: &Session) -> [VotesBar; 2] {
+pub(super) fn bars(session: &Session) -> [VotesBar; 2] {
     let round = session.what_changed().expect("a comparison").cause.round.clone().expect("a round");
     round.bars.map(|bar| bar.expect("a round in both runs"))
 }
@@ -175,11 +175,76 @@ fn a_stuck_run_with_writes_ends_in_an_outage_that_is_explained() {
 }
 
 #[test]
-fn a_slow_link_that_no_write_needs_is_not_blamed() {
-    let run = summary(json!({"protocol": "raft", "nodes": 5, "duration": 3000, "leader": "S1",
-        "clients": [{"retry": 2000, "target": "S3"}],
-        "faults": [{"slow": {"from": ["S1"], "to": ["S5"], "by": 110}, "from": 0}, {"crash": "S3", "from": 0}]}));
-    assert_eq!(run.outages, []);
+fn a_slow_link_is_only_blamed_if_a_write_needs_it() {
+    let slow_to = |nodes: Value| {
+        summary(json!({"protocol": "abd", "nodes": 5, "duration": 4000,
+        "clients": [{"retry": 3000, "target": "S1", "start": 10, "reads": 0}],
+        "faults": [{"slow": {"from": nodes, "by": 700}, "from": 0}, {"pause": "S1", "from": 12, "until": 1500}]}))
+    };
+    assert_eq!(slow_to(json!(["S3"])).outages, []);
+    assert_eq!(causes(&slow_to(json!(["S2", "S3", "S4"])))[0], "slow-links");
+}
+
+#[test]
+fn a_client_that_asks_the_wrong_nodes_is_no_outage_of_the_links() {
+    let early = summary(json!({"protocol": "raft", "nodes": 5, "leader": "S1", "network": {"delay": 50},
+        "settings": {"election": [400, 600]}, "clients": [{"retry": 1000}]}));
+    assert_eq!(early.outages, []);
+    let astray = summary(json!({"protocol": "raft", "nodes": 5, "leader": "S1", "duration": 6000,
+        "clients": [{"retry": 1000, "start": 100}],
+        "faults": [{"partition": [["S1", "S2"]], "from": 500}, {"loss": 0.1, "from": 1500, "until": 1501}]}));
+    assert_eq!(causes(&astray), ["no-leader"]);
+}
+
+#[test]
+fn start_up_hides_neither_slow_links_nor_a_lack_of_replicas() {
+    let slow = summary(json!({"protocol": "raft", "nodes": 3, "duration": 6000,
+        "faults": [{"slow": {"by": 400}, "from": 0, "until": 4000}]}));
+    assert!(slow.downtime().as_ms() > 3_500.0, "{:?}", slow.outages);
+    let few = summary(
+        json!({"protocol": "mysql-semisync", "nodes": 2, "settings": {"rpl_semi_sync_source_enabled": true,
+        "rpl_semi_sync_source_timeout": 300, "rpl_semi_sync_source_wait_for_replica_count": 2}}),
+    );
+    assert_eq!(causes(&few), ["waiting-for-replica"]);
+}
+
+#[test]
+fn a_participant_that_is_cut_off_after_its_vote_is_in_doubt() {
+    let run = summary(json!({"protocol": "two-phase-commit", "nodes": 3, "network": {"delay": 10},
+        "clients": [{"limit": 1, "start": 10}], "faults": [{"partition": [["S3"]], "from": 37}]}));
+    assert_eq!(Vec::from_iter(run.in_doubt.iter().map(|own| own.node)), [NodeId(2)]);
+}
+
+#[test]
+fn a_split_brain_has_no_side_that_can_continue() {
+    let run = summary(json!({"protocol": "primary-backup", "nodes": 4,
+        "faults": [{"partition": [["S1"]], "from": 500}, {"crash": "S4", "from": 500}]}));
+    assert_eq!(run.survivors, None);
+}
+
+#[test]
+fn the_narrator_says_why_each_kind_of_fault_is_harmless() {
+    let text = narration(
+        json!({"protocol": "primary-backup", "nodes": 4, "faults": [{"crash": "S3", "from": 1000}]}),
+    );
+    assert_has(&text, "S1 can acknowledge writes without S3.");
+    let text = narration(json!({"protocol": "raft", "nodes": 3, "leader": "S1",
+        "faults": [{"slow": {"by": 400, "from": ["S3"]}, "from": 500}]}));
+    assert_has(&text, "so none times out.");
+    let text = narration(json!({"protocol": "paxos", "nodes": 5, "thresholds": {"prepare": 4, "accept": 2},
+        "faults": [{"crash": "S4", "from": 0}]}));
+    assert_has(&text, "4 of 5 votes remain, and a write needs 4.");
+}
+
+#[test]
+fn a_comparison_of_protocols_says_whose_leader_the_faults_miss() {
+    let document = quorate::scenario::to_json(find("raft/in-both").expect("a scenario"));
+    let mut task = Task::new(&Order::Compare(CompareOrder {
+        document,
+        protocols: ["raft", "zab", "abd"].map(String::from).into(),
+    }));
+    while task.advance() {}
+    assert_eq!(Vec::from_iter(task.downtimes().iter().map(|one| one.spares_leader)), [false, true, false]);
 }
 
 #[test]
@@ -303,7 +368,7 @@ fn the_narrator_tells_every_manual_action_and_the_margin_of_a_harmless_fault() {
     let text = narration(json!({"protocol": "raft", "weights": [3, 2, 2, 1, 1], "duration": 900,
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 5}], "faults": [{"partition": [["S2", "S3"]], "from": 500}]}));
     assert_has(&text, "is fired manually.");
-    assert_has(&text, "5 of 9 votes remain, and a quorum needs 5.");
+    assert_has(&text, "5 of 9 votes remain, and a write needs 5.");
 }
 
 #[test]
@@ -351,7 +416,7 @@ fn another_chosen_value_is_traced_to_the_missing_promise_and_not_to_an_irrelevan
         &more(&session),
         "S3 is down (from 64 ms on), so “Prepare 2” at 71 ms goes without S3. S2 proposes its own value",
     );
-    assert_eq!(bars(&session)[0].note.get(Lang::En), "adopts a");
+    assert_eq!(bars(&session).map(|bar| bar.note.en), ["adopts a", "Accept 2: b"]);
     add(&mut session, crash(4), 180, Some(190));
     assert_has(&more(&session), "Changing only the crash of S3 is enough to cause this.");
     assert!(!more(&session).contains("S5"), "{}", more(&session));

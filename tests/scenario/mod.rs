@@ -18,6 +18,7 @@ mod legible;
 mod liars;
 mod lookup;
 mod manners;
+mod mechanisms;
 mod names;
 mod parameters;
 mod pictures;

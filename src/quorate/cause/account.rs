@@ -71,7 +71,7 @@ impl Account {
 
     /// Adds what a node of the edited run concludes, before what is said about the original.
     pub(super) fn concluding(mut self, clause: Option<Words>) -> Self {
-        let before = self.clauses.split_off(self.original_from.unwrap_or(usize::MAX).min(self.clauses.len()));
+        let before = self.clauses.split_off(self.own_clauses().len());
         let mut all = self.then(clause);
         all.original_from = all.original_from.map(|_| all.clauses.len());
         before.into_iter().map(Some).fold(all, Self::then)
@@ -84,6 +84,17 @@ impl Account {
 
     pub(super) fn quotes(&self, words: &Words) -> bool {
         self.clauses.iter().any(|clause| clause.en.contains(&words.en))
+    }
+
+    /// Whether a sentence about the edited run has this time.
+    pub(super) fn tells(&self, at: Time) -> bool {
+        let time = format!(" {} ms", at_ms(at));
+        self.own_clauses().iter().any(|clause| clause.en.contains(&time))
+    }
+
+    /// The sentences about the edited run.
+    pub(super) fn own_clauses(&self) -> &[Words] {
+        &self.clauses[..self.original_from.unwrap_or(usize::MAX).min(self.clauses.len())]
     }
 
     /// Keeps the first sentences.
@@ -368,11 +379,13 @@ impl Reading<'_> {
             false => words!("the request {name} takes {ms} ms to arrive", name, ms = ms(takes)),
         };
         let clause = match tally.result {
-            RoundResult::Abandoned => {
+            RoundResult::Abandoned if from < until => {
                 words!("{how_long}, but {node} gives up after {ms} ms", how_long, node, ms = ms(until - from))
             }
             RoundResult::Open if fault.is_some() && is_reply => how_long,
-            RoundResult::Open | RoundResult::Won | RoundResult::Refused => return None,
+            RoundResult::Abandoned | RoundResult::Open | RoundResult::Won | RoundResult::Refused => {
+                return None;
+            }
         };
         let clause = fault.map_or(clause.clone(), |fault| {
             words!("because of {fault}, {clause}", fault = self.run.dated(fault), clause)

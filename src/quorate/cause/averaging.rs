@@ -3,9 +3,10 @@
 
 use super::account::Account;
 use super::run::{Run, at_ms};
+use crate::explain::ms;
 use crate::model::{NodeId, Time};
 use crate::scenario::{Words, words};
-use crate::sim::{Fault, FaultKind, Kind};
+use crate::sim::{Detail, Fault, FaultKind, Kind};
 use crate::verdict::RunResult;
 
 /// The state of the values at the end of a run.
@@ -15,6 +16,13 @@ pub(super) struct Values {
     most: i64,
     /// The time from which they agree, if they do.
     converged: Option<Time>,
+}
+
+fn one_sided(reason: Words) -> Account {
+    Account::of(words!(
+        "{reason}, so in some rounds only one of two neighbours gets the other’s value in time. Each such one-sided step shifts the mean",
+        reason
+    ))
 }
 
 impl Run<'_> {
@@ -46,7 +54,7 @@ impl Run<'_> {
             {
                 self.one_sided_step(fault)
             }
-            None if has_other_mean => self.starting_values(original),
+            None if has_other_mean => self.starting_values(original).or_else(|| self.short_rounds()),
             Some(_) | None => {
                 let separation = fault.map(|fault| {
                     let state = self.state(fault);
@@ -92,7 +100,9 @@ impl Run<'_> {
 
     /// Says that a node crashes in the middle of a round. Lost messages of later rounds cancel out.
     fn one_sided_step(&self, fault: &Fault) -> Option<Account> {
-        let FaultKind::Crash { node, .. } = fault.kind else { return None };
+        let FaultKind::Crash { node, .. } = fault.kind else {
+            return Some(one_sided(self.state(fault)).blaming([fault]));
+        };
         let reading = self.read(fault.from, fault.from);
         let round = reading.all.rounds.iter().rfind(|round| round.askers.contains(node))?;
         let clause = words!(
@@ -102,6 +112,19 @@ impl Run<'_> {
             title = reading.title(round)
         );
         Some(Account::of(clause).blaming([fault]))
+    }
+
+    /// Says that a round ends before some of its messages arrive.
+    fn short_rounds(&self) -> Option<Account> {
+        let trace = self.cluster.trace();
+        let (end, timer) = trace.of_kind(Kind::Timer).next()?;
+        let delays = trace.records()[..end].iter().filter_map(|record| {
+            if let Detail::Send { takes, .. } = record.detail() { Some(takes) } else { None }
+        });
+        let (length, delay) = (at_ms(timer.at()), ms(delays.max()?));
+        (length < delay).then(|| {
+            one_sided(words!("a round lasts {length} ms, but a message can take {delay} ms", length, delay))
+        })
     }
 
     /// Says that the nodes start from other values.

@@ -2,8 +2,9 @@
 
 use super::run::{Reading, Run};
 use crate::model::{Lang, Names, NodeId, Time};
-use crate::rounds::{Answer, Part, Round, RoundResult};
-use crate::scenario::Words;
+use crate::rounds::{Answer, Count, Part, Round, RoundResult};
+use crate::scenario::{Words, words};
+use crate::sim::Kind;
 use crate::view::scene::wording::Wording;
 use crate::view::sequence::Texts;
 
@@ -67,6 +68,8 @@ pub(super) struct Key {
 pub(super) struct Shown {
     pub key: Key,
     bar: VotesBar,
+    /// The heading of the round that the asker begins with these votes.
+    next: Words,
     pub is_of_original: bool,
 }
 
@@ -99,11 +102,19 @@ impl Shown {
     /// The round beside its counterpart in another run.
     pub(super) fn beside(self, other: Option<&Run<'_>>) -> DecidingRound {
         let reading = other.map(|other| other.read_around(self.key.at));
+        // The shards of a transaction hold elections for the same terms.
+        let has_own_voter = |other: &Self| {
+            other.bar.shares.iter().any(|one| self.bar.shares.iter().any(|own| own.node == one.node))
+        };
         let other =
-            reading.and_then(|reading| reading.shown(reading.find(self.key, true)?)).map(|shown| shown.bar);
-        DecidingRound {
-            bars: if self.is_of_original { [Some(self.bar), other] } else { [other, Some(self.bar)] },
-        }
+            reading.and_then(|reading| reading.shown(reading.find(self.key, true)?)).filter(has_own_voter);
+        let both = if self.is_of_original { [Some(self), other] } else { [other, Some(self)] };
+        // If one bar says what its asker does with the votes, the other has to say that too.
+        let has_note = both.iter().flatten().any(|one| !one.bar.note.en.is_empty());
+        let bar = |Self { bar, next, .. }| {
+            if has_note && bar.note.en.is_empty() { VotesBar { note: next, ..bar } } else { bar }
+        };
+        DecidingRound { bars: both.map(|one| one.map(bar)) }
     }
 }
 
@@ -182,6 +193,24 @@ impl Reading<'_> {
             answers.filter(|(node, ..)| tally.count.voters.or(counted).contains(*node)).map(share).collect();
         shares.sort_by_cached_key(|share| share.answer as u64);
         let is_won = tally.result == RoundResult::Won;
+        let (node, Count { votes, total, needed, .. }) = (tally.node, &tally.count);
+        let summary = match tally.end.map(|end| self.run.record(end).kind) {
+            _ if is_won => self.text(&|texts| texts.summary(round)),
+            Some(Kind::Crash) => {
+                words!("{node} crashes ✗", node)
+            }
+            Some(_) | None => words!(
+                "{votes} of {total}, needs {needed} ✗",
+                votes = *votes,
+                total = *total,
+                needed = *needed
+            ),
+        };
+        let event = |record: usize| self.run.cluster.trace().event_of(record);
+        let follows = |next: &&Round| {
+            is_won && next.start > round.start && Some(event(next.start)) == tally.end.map(event)
+        };
+        let next = self.all.rounds.iter().find(follows).map(|next| self.title(next)).unwrap_or_default();
         let bar = VotesBar {
             title: self.title(round),
             asker: tally.node,
@@ -190,9 +219,9 @@ impl Reading<'_> {
             shares,
             needed: tally.count.needed,
             is_won,
-            summary: self.text(&|texts| texts.summary(round)),
+            summary,
             note: self.note(tally.end.filter(|_| is_won)),
         };
-        Some(Shown { key: self.key(round), bar, is_of_original: self.run.is_original })
+        Some(Shown { key: self.key(round), bar, next, is_of_original: self.run.is_original })
     }
 }

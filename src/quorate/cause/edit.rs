@@ -7,7 +7,7 @@ use super::request::name;
 use super::run::{Reading, Run, as_clause, at_ms};
 use super::{Cause, rules};
 use crate::explain::{Comparison, Focus, Period, Subject};
-use crate::model::{OutageCause, Time};
+use crate::model::{OutageCause, Outcome, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Scenario, words};
 use crate::sim::{Cluster, Fault};
@@ -74,6 +74,13 @@ impl Run<'_> {
                 let parting = Pair::new(self, original, at).parting(None).unwrap_or_default();
                 Some(match focus.is_of_original {
                     true => parting.first(2).and(original.alone(&focus.subject).map(Account::of_original)),
+                    // A violation needs rounds that are won, unless a new fault leads to it.
+                    false
+                        if parting.round.as_ref().is_some_and(|round| !round.is_won())
+                            && parting.faults.iter().all(|fault| self.former.contains(fault)) =>
+                    {
+                        self.alone(&focus.subject)?
+                    }
                     false => parting.first(1).and(self.alone(&focus.subject)),
                 })
             }
@@ -110,7 +117,9 @@ impl Run<'_> {
                     Some(Account::of(words!("{name} now needs no confirmation", name = reading.name(round))))
                 }
                 Some(_) => {
-                    let margin = reading.margin(round, &reading.gaps(round)).filter(|_| round.is_won());
+                    let margin = reading
+                        .margin(round, &reading.gaps(round))
+                        .filter(|_| round.is_won() && !before.faults.is_empty());
                     margin.or_else(|| {
                         let of_asker = self.moved(self.former).filter(|fault| {
                             round.askers.iter().any(|node| self.impairment(fault).stops(node))
@@ -217,10 +226,14 @@ impl Run<'_> {
     /// Explains the value that a request returns, by the first round that its node begins for it.
     fn reply(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
         let (at, node, _) = request.operation.returned?;
-        if let Some(overtaken) = self.overtaken(request, original) {
-            return Some(overtaken);
+        if let Some(order) = self.other_heir(request, original).or_else(|| self.overtaken(request, original))
+        {
+            return Some(order);
         }
         let pair = Pair::new(self, original, at);
+        if let Some(overlap) = self.other_overlap(request, &pair) {
+            return Some(overlap);
+        }
         let is_own = |round: &&Round| {
             round.tally().is_some_and(|tally| tally.node == node && tally.result == RoundResult::Won)
                 && (request.operation.called..at).contains(&pair.now.period(round).0)
@@ -253,6 +266,27 @@ impl Run<'_> {
         Some(parting.first(2 - usize::from(link.is_some())).concluding(link).concluding(conclusion))
     }
 
+    /// Explains a read that no longer has siblings by two writes that no longer overlap.
+    fn other_overlap(&self, read: &Request, pair: &Pair<'_>) -> Option<Account> {
+        let original = pair.before.run;
+        let has_siblings =
+            |read: &Request| matches!(read.operation.returned, Some((.., Outcome::Siblings { .. })));
+        (!has_siblings(read) && has_siblings(original.summary.counterpart(read)?)).then_some(())?;
+        let writes = self
+            .summary
+            .requests
+            .iter()
+            .filter(|one| one.is_write() && one.operation.called < read.operation.called);
+        writes.clone().zip(writes.skip(1)).find_map(|(first, second)| {
+let (at, next) = (first.succeeded()?, second.operation.called);
+(at <= next && original.summary.counterpart(first)?.ended().is_none_or(|before| before > next)).then_some(())?;
+let round = pair.now.all.rounds.iter().rfind(|round| round.is_won() && (first.operation.called..at).contains(&pair.now.period(round).0))?;
+let success = self.despite(self.moved(self.former), at, pair.now.success(round)?);
+let order = words!("{first} is therefore acknowledged before {second} is sent, and the two are no longer concurrent", first = name(first), second = name(second));
+Some(success.then(Some(order)).then(self.own_step(original, read.operation.called).map(|rule| self.timed_step(rule))))
+})
+    }
+
     /// Explains another chosen value, or another outcome of a transaction.
     fn result(&self, original: &Run<'_>) -> Option<Account> {
         let result = self.summary.result.as_ref();
@@ -273,7 +307,11 @@ impl Run<'_> {
         let ballot = deciding.or_else(|| pair.now.fixing_round(result?.1).filter(is_ballot));
         let conclusion = ballot.and_then(|round| pair.now.conclusion(round)).or_else(own_rule);
 
-        let disturbed = || self.request(self.summary.requests.iter().find(|one| one.is_disturbed())?);
+        let disturbed = || {
+            let request = self.summary.requests.iter().find(|one| one.is_disturbed())?;
+            let account = self.stop_during(request).or_else(|| self.request(request));
+            account.filter(|account| account.round.as_ref().is_none_or(|round| round.began() < until))
+        };
         let parting = deciding
             .and_then(|round| pair.missed_value(round))
             .or_else(|| pair.parting(deciding))
@@ -282,9 +320,15 @@ impl Run<'_> {
         let parting = parting.or_else(|| Some(Account::of(conclusion.clone()?)))?;
         let lacks_contrast =
             ballot.is_none() && parting.clauses.len() == 1 && parting.original_from.is_none();
-        let before = original
-            .own_rule(self, original.summary.end)
-            .filter(|_| lacks_contrast && matches!(result, Some((RunResult::Committed, _))));
+        // A timeout only leads to an abort, and the reaction to a message decides it.
+        let is_decision = |step: &usize| {
+            let is_own =
+                original.record(*step).rule().is_some_and(|rule| !self.fires(rule.code, self.summary.end));
+            is_own && original.trigger(original.cluster.trace().event_of(*step)).is_some()
+        };
+        let before = (lacks_contrast && matches!(result, Some((RunResult::Committed, _))))
+            .then(|| original.steps(first_change).into_iter().find(is_decision))
+            .flatten();
         Some(
             parting
                 .concluding(conclusion)
@@ -365,8 +409,24 @@ impl Run<'_> {
             let own = pair.now.find(pair.before.key(won), false).filter(|own| pair.now.period(own).0 < at)?;
             pair.now.failure(own)
         };
-        let election = || deciding.and_then(|round| pair.now.success(round));
-        let parting = || pair.parting(deciding).filter(|parting| parting.round.is_some() || outage.is_none());
+        let election = || {
+            let timeout =
+                self.rule_beside(deciding?.start).filter(|rule| stopped.is_none() && self.is_timed(*rule));
+            Some(
+                pair.now
+                    .success(deciding?)?
+                    .after(Account::default().then(timeout.map(|rule| self.timed_step(rule)))),
+            )
+        };
+        let parting = || {
+            // If the first leader is the same node at another time, it does not matter who votes for it.
+            let is_only_moved = [self, original]
+                .map(|run| run.summary.leaders.first().map(|first| first.node))
+                == [Some(tenure.node); 2]
+                && self.summary.leaders.first() == Some(tenure);
+            let parting = if is_only_moved { pair.other_results() } else { pair.parting(deciding) };
+            parting.filter(|parting| parting.round.is_some() || outage.is_none())
+        };
         match absence.or_else(defeat).or_else(parting) {
             Some(parting) if parting.round.as_ref().is_some_and(Shown::is_won) => Some(parting),
             Some(parting) if parting.round.is_none() && stopped.is_some() && deciding.is_some() => {

@@ -2,7 +2,8 @@
 
 use super::account::Account;
 use super::bar::Shown;
-use super::run::{Run, at_ms, nodes};
+use super::run::{Run, at_ms, ends_before, joined, nodes};
+use super::votes::Gap;
 use crate::explain::{Focus, Subject, ms};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Message, Part};
@@ -19,55 +20,22 @@ impl Run<'_> {
         let own_moment = focus.filter(|focus| !focus.is_of_original).and_then(|focus| focus.at);
         let until = round.map(Shown::ended).max(own_moment).unwrap_or(self.summary.end);
         let effect = |fault: &Fault| {
-            let on_request = || {
-                let Subject::Request(request) = &focus?.subject else { return None };
-                let request = self.summary.counterpart(request)?;
-                let wait = (request.operation.called, request.ended().unwrap_or(self.summary.end));
-                let slow_round =
-                    || self.read(wait.0, wait.1).longest(wait, &|_| true).filter(|slow| slow.names(fault));
-                self.stop_during(request).filter(|stop| stop.names(fault)).or_else(slow_round)
-            };
-            // An account may speak of a node's silence without saying why.
-            let on_node = || {
-                let node = NodeId::all(self.cluster.rule().nodes()).find(|node| {
-                    self.silences(fault, *node)
-                        && round
-                            .is_none_or(|round| round.asker() != *node || self.impairment(fault).stops(*node))
-                })?;
-                let is_silent = fault.lasts_at(round.map_or(until, Shown::began))
-                    && account.quotes(&nodes(NodeSet::only(node)));
-                is_silent.then(|| Account::of(self.state(fault)))
-            };
-            let on_round = || {
-                let failure =
-                    self.read(fault.from, until).closest(fault.from, &|gap| gap.fault() == Some(fault));
-                failure.filter(|one| one.names(fault) && !one.round.as_ref().is_some_and(Shown::is_won))
-            };
-            on_request()
+            let subject = focus.filter(|focus| !focus.is_of_original).map(|focus| &focus.subject);
+            subject
+                .and_then(|subject| self.effect_on_subject(fault, subject))
+                .or_else(|| self.effect_on_round(fault, round?))
                 .or_else(|| self.effect_of(fault))
-                .or_else(on_node)
-                .or_else(on_round)
-                .or_else(|| {
-                    let reading = self.read_around(until);
-                    let own = round.and_then(|round| reading.find(round.key, false));
-                    let mut messages = own.into_iter().flat_map(|round| reading.messages(round));
-                    messages.find_map(|one| {
-                        Some(
-                            reading.stopped(
-                                one,
-                                self.loss_of(one, false).filter(|gap| gap.fault() == Some(fault))?,
-                            ),
-                        )
-                    })
-                })
-                .or_else(|| {
-                    // Without a round, the node that takes the deciding step has missed a message, or got it late.
-                    let (node, at) = self.first_told(&account, fault.from)?;
-                    self.last_hindered(fault, node, at)
-                })
+                .or_else(|| self.silence(fault, &account, round.map_or(until, Shown::began)))
+                .or_else(|| self.earlier_failure(fault, until))
+                .or_else(|| self.last_hindered(fault, self.first_told(&account, fault.from)?))
         };
+        // A message that a node misses can decide a change of leader much later.
+        let is_takeover =
+            focus.is_some_and(|focus| matches!(focus.subject, Subject::Takeover(_) | Subject::Loss(_)));
         let first_stopped = |fault: &Fault| {
-            self.read(fault.from, until).first_stopped(fault).filter(|_| self.former_self(fault).is_none())
+            self.read(fault.from, until)
+                .first_stopped(fault)
+                .filter(|_| is_takeover && self.former_self(fault).is_none())
         };
         let mut earlier = new.iter().filter(|fault| fault.from <= until);
         match earlier
@@ -82,10 +50,97 @@ impl Run<'_> {
         }
     }
 
+    /// Says how a fault holds up a request, or that a node waits in vain for a stopped one during an outage.
+    fn effect_on_subject(&self, fault: &Fault, subject: &Subject) -> Option<Account> {
+        if let Subject::Request(request) = subject {
+            let wait = (request.operation.called, request.ended().unwrap_or(self.summary.end));
+            let slow_round =
+                || self.read(wait.0, wait.1).longest(wait, &|_| true).filter(|slow| slow.names(fault));
+            return self.stop_during(request).filter(|stop| stop.names(fault)).or_else(slow_round);
+        }
+        let Subject::Outage(period) = subject else { return None };
+        let is_about_it = |step: &usize| {
+            let record = self.record(*step);
+            let mut others = self
+                .nodes_in(record)
+                .into_iter()
+                .map(|node| NodeId(node as u8))
+                .filter(|node| *node != record.node);
+            self.is_timed(*step)
+                && record.at() <= period.until
+                && fault.lasts_at(record.at())
+                && others.any(|node| self.silences(fault, node))
+        };
+        let step = self.steps(period.from).into_iter().find(is_about_it)?;
+        Some(Account::of(joined(&[self.state(fault), self.timed_step(step)])))
+    }
+
+    /// Tells the first request or reply that a fault keeps from a failed round.
+    fn effect_on_round(&self, fault: &Fault, shown: &Shown) -> Option<Account> {
+        let reading = self.read(shown.began(), shown.ended());
+        let round = reading.find(shown.key, false).filter(|round| !round.is_won())?;
+        let (asker, counted) = (shown.asker(), reading.counted_voters(round));
+        let is_missed = |one: &&Message| match one.to == asker {
+            true => one.part != Part::Copy && !counted.contains(one.from),
+            false => one.from == asker && !round.has_broadcast_votes() && !counted.contains(one.to),
+        };
+        reading.messages(round).filter(is_missed).find_map(|one| {
+            if let Some(gap) = self.stop_by(fault, one) {
+                return Some(reading.stopped(one, gap));
+            }
+            let arrives = one.to == asker || one.loss(self.cluster.trace()).is_none();
+            let ms = (arrives && self.is_delayed_by(fault, one)).then(|| at_ms(self.arrival(one)))?;
+            Some(Account::of(words!(
+                "{fault} holds back {message} until {ms} ms",
+                fault = self.dated(fault),
+                message = reading.message(one),
+                ms
+            )))
+        })
+    }
+
+    /// Says why a node is silent at a time, if it is the leader or an account speaks of it.
+    fn silence(&self, fault: &Fault, account: &Account, at: Time) -> Option<Account> {
+        let leads = |node| {
+            self.summary.leaders.iter().any(|own| {
+                own.node == node && own.from.0 < fault.from && own.until.is_none_or(|(end, _)| end >= at)
+            })
+        };
+        let is_missed = |node: NodeId| match self.impairment(fault).stops(node) {
+            true => leads(node) || account.quotes(&nodes(NodeSet::only(node))),
+            false => {
+                self.silences(fault, node)
+                    && account.quotes(&nodes(NodeSet::only(node)))
+                    && account.round.as_ref().is_none_or(|round| round.asker() != node)
+            }
+        };
+        (fault.lasts_at(at) && NodeId::all(self.cluster.rule().nodes()).any(is_missed))
+            .then(|| Account::of(self.state(fault)))
+    }
+
+    /// Explains a round up to a time that fails because of a fault.
+    fn earlier_failure(&self, fault: &Fault, until: Time) -> Option<Account> {
+        let reading = self.read(fault.from, until);
+        let failure = reading.closest(fault.from, &|round, gap| {
+            gap.fault() == Some(fault) && reading.failure(round).is_some()
+        });
+        failure.filter(|one| one.names(fault))
+    }
+
+    fn stop_by(&self, fault: &Fault, message: &Message) -> Option<Gap<'_>> {
+        self.loss_of(message, false).filter(|gap| gap.fault() == Some(fault))
+    }
+
+    fn is_delayed_by(&self, fault: &Fault, message: &Message) -> bool {
+        let sent = self.time(message.sent);
+        sent > fault.from && self.delay_of(message.from, message.to, sent) == Some(fault)
+    }
+
     /// Says that a node is back sooner, if a new outage or timeout follows that no fault explains.
     fn comeback(&self, account: &Account, focus: &Focus) -> Option<Account> {
         let fault =
             self.moved(self.former).filter(|fault| account.faults.is_empty() && !account.names(fault))?;
+        self.former_self(fault).filter(|old| ends_before(fault, old))?;
         let is_cost =
             !focus.is_of_original && matches!(focus.subject, Subject::Outage(_) | Subject::Request(_));
         let at = fault.until.filter(|at| is_cost && !account.clauses.is_empty() && Some(*at) <= focus.at)?;
@@ -104,34 +159,29 @@ impl Run<'_> {
     /// The node and the time of the first step from a time on that an account tells, or else of its round.
     fn first_told(&self, account: &Account, since: Time) -> Option<(NodeId, Time)> {
         let mut notable = self.steps(since).into_iter().filter(|step| self.notice(*step) == Notice::Notable);
-        let step = notable.find(|step| account.quotes(&self.step(*step)));
+        let step = notable.find(|step| account.quotes(&self.step(*step)) || account.tells(self.time(*step)));
         let round = account.round.as_ref().filter(|round| !round.is_of_original);
         step.map(|step| (self.record(step).node, self.time(step)))
             .or(round.map(|round| (round.asker(), round.ended())))
     }
 
     /// Tells the last message up to a time that a fault stops or delays on its way to a node, or else from it.
-    fn last_hindered(&self, fault: &Fault, node: NodeId, until: Time) -> Option<Account> {
+    fn last_hindered(&self, fault: &Fault, (node, until): (NodeId, Time)) -> Option<Account> {
         let (trace, ends) = (self.cluster.trace(), Sieve::of(&[Kind::Arrive, Kind::Vanish]));
         let reading = self.read_around(until);
-        let is_delayed = |one: &Message| {
-            one.loss(trace).is_none()
-                && self.time(one.sent) > fault.from
-                && self.delay_of(one.from, one.to, self.time(one.sent)) == Some(fault)
-        };
-        let loss = |one: &Message| self.loss_of(one, false).filter(|gap| gap.fault() == Some(fault));
         let last = |is_wanted: &dyn Fn(&Message) -> bool| {
             trace.last(reading.all.records.clone(), &ends, &mut |end, _| {
                 self.message_ending(end).is_some_and(|one| {
-                    self.time(one.sent) < until
+                    self.time(one.sent) <= until
                         && is_wanted(&one)
-                        && (is_delayed(&one) || loss(&one).is_some())
+                        && (self.is_delayed_by(fault, &one) && one.loss(trace).is_none()
+                            || self.stop_by(fault, &one).is_some())
                 })
             })
         };
         let end = last(&|one| one.to == node).or_else(|| last(&|one| one.from == node))?;
         let message = self.message_ending(end)?;
-        Some(match loss(&message) {
+        Some(match self.stop_by(fault, &message) {
             Some(gap) => reading.stopped(&message, gap),
             None => {
                 let (fault, from, ms) =

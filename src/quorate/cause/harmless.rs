@@ -11,7 +11,7 @@ use crate::scenario::{Words, words};
 use crate::sim::Fault;
 
 impl Run<'_> {
-    /// The outage that a fault causes, or else the round or the request that it interrupts.
+    /// The lease that a fault meets, the outage that it causes, or else the round or the request that it interrupts.
     pub(super) fn effect_of(&self, fault: &Fault) -> Option<Account> {
         let is_own = |account: &Account| account.faults.contains(fault);
         let outage = || {
@@ -47,16 +47,18 @@ impl Run<'_> {
             })?;
             self.request(first).filter(is_own).or_else(|| self.stop_during(first).filter(is_own))
         };
-        outage().or_else(round).or_else(request)
+        self.held_lease(fault).or_else(outage).or_else(round).or_else(request)
     }
 
     /// What a fault of this run does, if the outcome does not depend on it.
     pub(super) fn harmless_fault(&self, fault: &Fault) -> Account {
         let margin_or_message = || {
             let reading = self.read(fault.from, self.summary.end);
-            reading
-                .closest(fault.from, &|gap| gap.fault() == Some(fault))
-                .or_else(|| reading.first_stopped(fault))
+            let closest = |is_won| {
+                reading
+                    .closest(fault.from, &|round, gap| round.is_won() == is_won && gap.fault() == Some(fault))
+            };
+            closest(true).or_else(|| closest(false)).or_else(|| reading.first_stopped(fault))
         };
         let account =
             self.effect_of(fault).or_else(margin_or_message).unwrap_or_else(|| Account::of(self.idle(fault)));
@@ -141,7 +143,7 @@ impl Run<'_> {
         let closest = if is_dynamic {
             reading.conclusion(first).map(Account::of)
         } else {
-            reading.closest(Time(0), &|gap| gap.fault().is_some())
+            reading.closest(Time(0), &|_, gap| gap.fault().is_some())
         };
         let is_scaled =
             self.summary.shards.len() > 1 && self.scenario.thresholds != original.scenario.thresholds;
@@ -164,8 +166,7 @@ impl Run<'_> {
             Some(Account::of(original.timed_step(original.own_rule(self, self.summary.end)?)).of_original())
         };
         let step = || Some(self.account_of(self.other_step(original, Time(0))?, original));
-        let unnoticed =
-            || Account::of(words!("the change makes no node take another step, apart from routine ones"));
+        let unnoticed = || Account::of(words!("the change only affects routine steps"));
         Some(now.or_else(before).or_else(step).unwrap_or_else(unnoticed))
     }
 }
@@ -188,12 +189,16 @@ impl Reading<'_> {
     }
 
     /// Explains the round from a time on in which gaps of some kind leave the smallest margin.
-    pub(super) fn closest(&self, from: Time, is_wanted: &dyn Fn(&Gap<'_>) -> bool) -> Option<Account> {
+    pub(super) fn closest(
+        &self,
+        from: Time,
+        is_wanted: &dyn Fn(&Round, &Gap<'_>) -> bool,
+    ) -> Option<Account> {
         let tallied =
             self.all.rounds.iter().filter(|round| round.tally().is_some() && self.period(round).1 >= from);
         let touched = tallied
             .map(|round| (round, self.gaps(round)))
-            .filter(|(_, gaps)| gaps.iter().any(|(_, gap)| is_wanted(gap)));
+            .filter(|(round, gaps)| gaps.iter().any(|(_, gap)| is_wanted(round, gap)));
         let margin = |(round, gaps): &(&Round, Vec<(NodeId, Gap<'_>)>)| {
             let spare =
                 round.tally().map_or(0, |tally| i64::from(tally.count.total) - i64::from(tally.count.needed));

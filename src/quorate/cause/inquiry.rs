@@ -141,29 +141,25 @@ impl Edit {
         let mut findings =
             self.comparison.focuses.iter().filter_map(|focus| edited.finding(focus, &original));
         let mut account = findings.find(|one| !one.clauses.is_empty()).unwrap_or_default();
-        let relevant = self.edits(reduced);
+        let (relevant, focus) = (self.edits(reduced), self.comparison.focuses.first());
         if self.comparison.is_same() {
             // If the same failure remains, it explains why the edit does not help.
             let harmless = self.harmless(&edited, &original, &account.faults);
             account = account.after(harmless.unwrap_or_default());
-        } else if relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_)))
-            && edited.other_lease(&original).is_none()
-        {
-            account = edited.with_setting(account, &original);
+        } else if relevant.iter().any(|edit| matches!(edit, Deviation::Setting(_) | Deviation::Flaw(_))) {
+            account = edited.with_setting(account, &original, focus);
+        } else if relevant.iter().any(|edit| matches!(edit, Deviation::Weight(_) | Deviation::Thresholds)) {
+            account = edited.with_votes(account, &original, focus);
         }
         if !self.comparison.is_same() {
-            account = edited.with_new(account, &new, self.comparison.focuses.first());
+            account = edited.with_new(account, &new, focus);
         }
         if self.comparison.is_about_luck() {
             let chance = words!(
                 "this is luck: the difference comes from random timeouts and delays, and disappears with other seeds"
             );
             // One request says nothing about a difference in many.
-            let is_outage = self
-                .comparison
-                .focuses
-                .first()
-                .is_some_and(|focus| matches!(focus.subject, Subject::Outage(_)));
+            let is_outage = focus.is_some_and(|focus| matches!(focus.subject, Subject::Outage(_)));
             account = Account::of(chance).and(is_outage.then_some(account));
         }
         account = self.with_second(account, &edited, &original);
@@ -182,6 +178,8 @@ impl Edit {
     fn with_second(&self, account: Account, edited: &Run<'_>, original: &Run<'_>) -> Account {
         // What the rules tolerate takes only a short sentence, and a stuck cluster deserves one.
         let fits = |focus: &&Focus| match account.clauses.len() {
+            // The headline begins with another reply.
+            1.. if matches!(focus.subject, Subject::Reply(_)) => true,
             2 => {
                 matches!(focus.subject, Subject::Rules(..))
                     || edited.summary.is_stuck() && !original.summary.is_stuck()

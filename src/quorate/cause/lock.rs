@@ -46,6 +46,15 @@ impl Run<'_> {
         })
     }
 
+    /// Says what becomes of the lease of a client that a fault stops while it holds the lock.
+    pub(super) fn held_lease(&self, fault: &Fault) -> Option<Account> {
+        let node =
+            self.summary.lock_holders.iter().find(|holder| self.impairment(fault).stops(holder.node))?.node;
+        let lease = Some(self.lease(node, fault))
+            .filter(|lease| !matches!(lease, Lease::NotAcquired | Lease::Ended(_)))?;
+        Some(Account::of(self.lease_clause(lease, node, fault)).blaming([fault]))
+    }
+
     fn lease(&self, node: NodeId, fault: &Fault) -> Lease {
         let mut holders = self.summary.lock_holders.iter();
         let Some(tenure) = holders.rfind(|holder| holder.node == node && holder.from.0 < fault.from) else {

@@ -114,6 +114,37 @@ impl<'a> Run<'a> {
         later.clone().find(lacks_it).or(later.clone().find(has_restarted)).copied()
     }
 
+    /// The next leader after the first replication of a write, if that is left unfinished, and whether that leader has the write.
+    fn heir(&self, write: &Request) -> Option<(&Tenure, bool)> {
+        let (called, servers) = (write.operation.called, self.servers(write));
+        let reading = self.read(called, write.timed_out?);
+        let is_own = |round: &&Round| {
+            round.index.is_some() && !round.askers.and(servers).is_empty() && self.time(round.start) > called
+        };
+        let round = reading
+            .all
+            .rounds
+            .iter()
+            .find(is_own)
+            .filter(|round| !round.is_won() && !write.is_undelivered)?;
+        let next = self.summary.leaders.iter().find(|leader| leader.from.0 > self.time(round.start))?;
+        let arrives = |one: &Message| {
+            one.to == next.node && one.end.is_some() && one.loss(self.cluster.trace()).is_none()
+        };
+        Some((next, round.askers.contains(next.node) || reading.messages(round).any(arrives)))
+    }
+
+    /// Says that the next leader finds an unfinished write in its log in only one of the runs.
+    pub(super) fn other_heir(&self, write: &Request, original: &Run<'_>) -> Option<Account> {
+        let ((now, has_it), (before, had_it)) =
+            (self.heir(write)?, original.heir(original.summary.counterpart(write)?)?);
+        let (node, other, request, ms) = (now.node, before.node, name(write), at_ms(now.from.0));
+        (has_it != had_it && node != other).then(|| Account::of(match has_it {
+true => words!("{node}, which has {request} in its log, takes over at {ms} ms instead of {other}, which lacks it", node, request, ms, other),
+false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of {other}, which has it in its log", node, request, ms, other),
+}))
+    }
+
     /// Why an acknowledged write is lost.
     pub(super) fn loss(&self, write: &Request) -> Option<Account> {
         let reading = self.read(write.operation.called, self.summary.end);

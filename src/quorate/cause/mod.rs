@@ -12,7 +12,7 @@
 //! | an outage; a request; a lost write | `outage`; `request`; `loss` |
 //! | what the quorum rules tolerate; averaging and leases, which have no votes | `rules`; `averaging`, `lock` |
 //! | the round or message in which two runs part; the step | `parting`; `steps` |
-//! | the explanation of an edit; of a fault that acts indirectly; of an edit without an effect | `edit`; `effect`; `harmless` |
+//! | the explanation of an edit; of a fault or setting that acts indirectly; of an edit without an effect | `edit`; `effect`, `setting`; `harmless` |
 //! | reruns with other seeds, and without each edit | `inquiry` |
 
 crate::model::translations!(crate::cause);
@@ -31,6 +31,7 @@ mod parting;
 mod request;
 mod rules;
 mod run;
+mod setting;
 mod steps;
 mod votes;
 
@@ -68,7 +69,8 @@ impl Cause {
     /// The explanation in sentences.
     #[must_use]
     pub fn text(&self, lang: Lang) -> String {
-        let sentence = |clause: &Words| explain::sentence(clause.get(lang).to_owned(), lang);
+        // Chinese has a space after the name of a node, but none after a full-width parenthesis.
+        let sentence = |clause: &Words| explain::sentence(clause.get(lang).replace("） ", "）"), lang);
         self.clauses.iter().map(sentence).collect::<Vec<_>>().join(lang.marks().space)
     }
 

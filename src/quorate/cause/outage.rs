@@ -6,7 +6,7 @@ use super::run::{Reading, Run, as_clause, at_ms, joined, nodes};
 use crate::explain::{self, Period};
 use crate::model::rounds::Needs;
 use crate::model::{Command, NodeId, NodeSet, Notice, OutageCause, Span, Time};
-use crate::rounds::{Round, RoundResult};
+use crate::rounds::{Part, Round, RoundResult};
 use crate::scenario::{Words, words};
 use crate::sim::{Detail, Fault, Kind, Progress, Record, Sieve};
 use crate::verdict::{Connectivity, Outage, RunSummary, Tenure};
@@ -51,11 +51,21 @@ impl<'a> Run<'a> {
         // A round that is won when the period ends has been failing until then.
         let last = if main.until < self.summary.end { Time(main.until.0 - 1) } else { main.until };
         // Where the model of reach knows what is missing, a round that fails for another reason is beside the point.
-        let is_open_question = faults.is_empty() || main.cause.without_elections() == OutageCause::NoLeader;
+        let is_misconfigured = main.cause == OutageCause::WaitingForReplica(NodeSet::EMPTY);
+        let is_open_question =
+            faults.is_empty() && !is_misconfigured || main.cause.without_elections() == OutageCause::NoLeader;
         let reading = self.read(main.from, last);
         let refused = reading.refused_component(outage.from(), main);
         // Dynamic voting has adapted to the faults before the outage.
-        faults.retain(|fault| refused.is_none() || fault.from >= outage.from());
+        if refused.is_some() {
+            let is_needed = |fault: &&Fault| {
+                fault.from >= outage.from()
+                    && fault.lasts_at(last)
+                    && self.is_relevant(fault)
+                    && main.shard.iter().any(|node| self.silences(fault, node))
+            };
+            faults = self.cluster.plan().faults.iter().filter(is_needed).take(FAULTS_MAX.1).collect();
+        }
         let fits = |failure: &Account| {
             let began = failure.round.as_ref().map(Shown::began);
             let is_named = |fault: &&Fault| failure.faults.contains(fault);
@@ -346,12 +356,17 @@ impl<'a> Run<'a> {
                 matches!(action.detail(), Detail::Hand { put_off: Span(0), in_vain: None, .. })
             };
             let ms = at_ms(self.time(trace.last(records, &actions, fires)?));
-            Some(words!("{node} only takes over after a manual action at {ms} ms", node = leader.node, ms))
+            Some(words!(
+                "{node} only takes over at {until} ms, after a manual action at {ms} ms",
+                until = at_ms(period.until),
+                node = leader.node,
+                ms
+            ))
         });
         manual.or_else(|| Some(self.timed_step(self.decision_behind(event)?))).map(Account::of)
     }
 
-    /// The last arrival at a node before its timeout, if that is a message from another node which was the leader.
+    /// The last arrival at a node before its timeout, if that is the last message of a leader that a fault silences.
     fn last_heartbeat(&self, node: NodeId, timeout: Time) -> Option<&Record> {
         let inputs = Sieve::of(&[Kind::Arrive, Kind::Boot]).at(node);
         let last =
@@ -362,6 +377,8 @@ impl<'a> Run<'a> {
             .leaders
             .iter()
             .rfind(|leader| shard.contains(leader.node) && leader.from.0 <= last.at())?;
+        let silence = (last.at(), timeout);
+        self.stop_of(leader.node, silence).or(self.cut_of(leader.node, node, silence))?;
         (last.kind == Kind::Arrive && last.peer == leader.node && last.peer != node).then_some(last)
     }
 
@@ -408,7 +425,8 @@ impl Reading<'_> {
         self.failure(round)
     }
 
-    /// Explains the failed round of a period that comes closest to its quorum. One that has ended says more than an open one.
+    /// Explains the failed round of a period that comes closest to its quorum. Without a quorum, one that nobody refuses shows best
+    /// what is missing, and one that has ended says more than an open one.
     fn failure_in(&self, period: &Period, fits: &dyn Fn(&Account) -> bool) -> Option<Account> {
         let lacks = |round: &Round| {
             let tally = round
@@ -424,7 +442,11 @@ impl Reading<'_> {
                 last_step.any(|record| record.decides().is_some_and(|(_, command)| command != Command::NOOP));
             (until > period.from && !is_stopped && !commits).then(|| {
                 let votes = tally.count.needed.saturating_sub(tally.count.votes);
-                u64::from(tally.end.is_none()) << 33 | u64::from(from < period.from) << 32 | u64::from(votes)
+                let has_refusal = matches!(period.cause, OutageCause::NoQuorum(_))
+                    && self.messages(round).any(|one| one.part == Part::Refusal);
+                let drawbacks = [has_refusal, tally.end.is_none(), from < period.from];
+                drawbacks.into_iter().fold(0, |rank, is_so| 2 * rank + u64::from(is_so)) << 32
+                    | u64::from(votes)
             })
         };
         let mut failed =

@@ -100,6 +100,20 @@ impl<'a> Pair<'a> {
         self.rounds().find_map(|(now, before)| self.other_result(now, before))
     }
 
+    /// Explains the first round from a time on that takes another time because it is won with other votes.
+    pub(super) fn other_quorum(&self, since: Time) -> Option<Account> {
+        self.rounds().find_map(|(now, before)| {
+            let [own, old] = [self.now.period(now), self.before.period(before)];
+            let [ms, earlier] = [own, old].map(|(from, until)| at_ms(until) - at_ms(from));
+            (own.0 >= since && before.is_won() && ms != earlier).then_some(())?;
+            Some(self.counted(now, before)?.then(Some(words!(
+                "this round therefore takes {ms} ms instead of {earlier} ms",
+                ms,
+                earlier
+            ))))
+        })
+    }
+
     /// Explains a round that only one of the runs wins.
     fn other_result(&self, now: &Round, before: &Round) -> Option<Account> {
         match (now.is_won(), before.is_won()) {
@@ -243,7 +257,19 @@ impl<'a> Pair<'a> {
             voters = weighted(&tally.count),
             others = nodes(old.count.yes)
         );
-        (now.is_won() && tally.count.yes != old.count.yes)
+        // If a voter reports something else than before, the runs have parted earlier.
+        let grant = |reading: &Reading<'_>, round: &Round, voter: NodeId| {
+            reading
+                .messages(round)
+                .find(|one| one.from == voter && one.part == Part::Grant)
+                .map(|one| one.fact)
+        };
+        let differs = |voter: NodeId| {
+            grant(&self.now, now, voter)
+                .zip(grant(&self.before, before, voter))
+                .is_some_and(|(own, old)| own != old)
+        };
+        (now.is_won() && tally.count.yes != old.count.yes && !old.count.yes.iter().any(differs))
             .then(|| Account { round: self.now.shown(now), ..Account::of(clause) })
     }
 
@@ -372,14 +398,25 @@ impl Run<'_> {
     }
 
     /// The leader at a time and the last arrival of its messages at a node, if no message between them has been lost since.
-    fn silent_leader(&self, node: NodeId, at: Time) -> Option<(NodeId, Time)> {
-        let leads =
-            |leader: &&Tenure| leader.from.0 < at && leader.until.is_none_or(|(until, _)| until >= at);
+    pub(super) fn silent_leader(&self, node: NodeId, at: Time) -> Option<(NodeId, Time)> {
+        let shard = self.summary.shards.iter().find(|shard| shard.contains(node))?;
+        let leads = |leader: &&Tenure| {
+            shard.contains(leader.node)
+                && leader.node != node
+                && leader.from.0 < at
+                && leader.until.is_none_or(|(until, _)| until >= at)
+        };
         let (leader, trace) = (self.summary.leaders.iter().rfind(leads)?.node, self.cluster.trace());
         let ends = Sieve::of(&[Kind::Arrive, Kind::Vanish]).at(node);
         let last =
             self.record(trace.last(0..trace.after(at), &ends, &mut |_, record| record.peer == leader)?);
-        let is_up = self.stop_of(leader, (last.at(), at)).is_none();
+        let period = (last.at(), at);
+        let is_up = self
+            .stop_of(leader, period)
+            .or(self.stop_of(node, period))
+            .or(self.cut_of(leader, node, period))
+            .or(self.delay_of(leader, node, last.at()))
+            .is_none();
         (last.kind == Kind::Arrive && is_up).then_some((leader, last.at()))
     }
 }

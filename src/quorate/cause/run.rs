@@ -6,7 +6,7 @@ use crate::model::{Lang, Manner, NodeId, NodeSet, Notice, Span, Time};
 use crate::rounds::Rounds;
 use crate::scenario::{Scenario, Words, words};
 use crate::sim::{Cluster, Fault, FaultKind, Kind, Record, Weather};
-use crate::verdict::{Impairment, ImpairmentKind, RunSummary};
+use crate::verdict::{Impairment, RunSummary};
 use crate::view::{self, sequence::window};
 use std::sync::Arc;
 
@@ -200,11 +200,8 @@ impl<'a> Run<'a> {
         Impairment::of(fault, self.cluster.plan().manner(fault), self.cluster.rule().nodes())
     }
 
-    /// Whether a fault stops a node, or puts it on the smaller side of a partition.
     pub(super) fn silences(&self, fault: &Fault, node: NodeId) -> bool {
-        let impairment = self.impairment(fault);
-        impairment.stops(node)
-            || matches!(impairment.kind, ImpairmentKind::CutOff(nodes) if nodes.contains(node))
+        self.impairment(fault).silences(node)
     }
 
     /// What a fault does and when, as a clause: `S1 is down (330–700 ms)`.
@@ -231,6 +228,12 @@ impl<'a> Run<'a> {
     /// The same with its times.
     pub(super) fn dated(&self, fault: &Fault) -> Words {
         during(self.noun(fault), fault)
+    }
+
+    /// Whether the event of a record begins with a timer.
+    pub(super) fn is_timed(&self, record: usize) -> bool {
+        let trace = self.cluster.trace();
+        trace.event(trace.event_of(record))[0].kind == Kind::Timer
     }
 
     pub(super) fn notice(&self, record: usize) -> Notice {

@@ -41,7 +41,13 @@ impl Run<'_> {
             .is_some()
     }
 
-    fn first_own(&self, least: Notice, other: &Run<'_>, until: Time, others_until: Time) -> Option<usize> {
+    pub(super) fn first_own(
+        &self,
+        least: Notice,
+        other: &Run<'_>,
+        until: Time,
+        others_until: Time,
+    ) -> Option<usize> {
         let (trace, mut known) = (self.cluster.trace(), [false; 256]);
         let is_own = &mut |_, record: &Record| {
             record.rule().is_some_and(|rule| {
@@ -59,8 +65,9 @@ impl Run<'_> {
             self.first_at(since)..usize::MAX,
             &Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step),
             &mut |index, _| {
-                let is_timed = trace.event(trace.event_of(index))[0].kind == Kind::Timer;
-                steps.extend(Some(index).filter(|_| is_timed || self.notice(index) == Notice::Notable));
+                steps.extend(
+                    Some(index).filter(|_| self.is_timed(index) || self.notice(index) == Notice::Notable),
+                );
                 steps.len() >= STEPS_MAX
             },
         );
@@ -68,7 +75,7 @@ impl Run<'_> {
     }
 
     /// The node that takes a step, and those that its rule is about.
-    fn nodes_in(&self, step: &Record) -> Vec<u32> {
+    pub(super) fn nodes_in(&self, step: &Record) -> Vec<u32> {
         let facts = step
             .rule()
             .into_iter()
@@ -156,52 +163,6 @@ impl Run<'_> {
                 later(now, step).map_or_else(instead, |(own, _)| OtherStep::Moved(own, step.at()))
             }
         })
-    }
-
-    /// Adds to the account of a finding the step at which a setting takes effect, once the faults have begun.
-    pub(super) fn with_setting(&self, account: Account, original: &Run<'_>) -> Account {
-        let common =
-            original.cluster.plan().faults.iter().filter(|fault| self.cluster.plan().faults.contains(fault));
-        let since =
-            account.faults.iter().map(|fault| fault.from).min().or(common.map(|fault| fault.from).min());
-        let step = self
-            .other_step(original, since.unwrap_or_default())
-            .or_else(|| self.other_step(original, Time(0)));
-        let is_told = |record: usize| {
-            account.clauses.iter().any(|clause| {
-                clause.en.contains(&format!(" {} ms", at_ms(self.time(record))))
-                    || clause.en.contains(&self.step(record).en)
-            })
-        };
-        let own_rule = || Some(self.timed_step(self.own_rule(original, self.summary.end)?));
-        let is_decided_by = |at: Time| account.round.as_ref().is_some_and(|round| round.ended() < at);
-        // An account of several sentences has the mechanism already, except for the timeout that leads to it.
-        let (count, is_waiting) =
-            (account.clauses.len(), self.summary.requests.iter().any(|one| one.ended().is_none()));
-        match step.filter(|_| count == 0 || self.values().is_none()) {
-            Some(OtherStep::Moved(record, _) | OtherStep::Changed(record, _) | OtherStep::New(record))
-                if is_told(record) =>
-            {
-                account
-            }
-            // The sentence on a takeover has the timeout already.
-            Some(OtherStep::Moved(record, _)) if account.timed_out == Some(self.record(record).node) => {
-                account
-            }
-            Some(step @ OtherStep::Moved(..)) => account.first(2).after(self.account_of(step, original)),
-            Some(step @ OtherStep::New(_)) if count < 2 => account.after(self.account_of(step, original)),
-            Some(step @ OtherStep::Changed(..)) if count < 2 => {
-                let consequence = own_rule().filter(|_| count == 0);
-                account.and(Some(self.account_of(step, original))).concluding(consequence)
-            }
-            Some(OtherStep::Missing(_)) if count == 0 && own_rule().is_some() => account.then(own_rule()),
-            Some(step @ OtherStep::Missing(old))
-                if (count < 2 || count == 2 && is_waiting) && !is_decided_by(original.time(old)) =>
-            {
-                account.and(Some(self.account_of(step, original)))
-            }
-            Some(_) | None => account,
-        }
     }
 
     /// Puts such a step into words.

@@ -73,7 +73,7 @@ impl<'a> Run<'a> {
     }
 
     /// The time at which a message arrives, even if that is after the end of the run.
-    fn arrival(&self, message: &Message) -> Time {
+    pub(super) fn arrival(&self, message: &Message) -> Time {
         let sent = self.record(message.sent);
         let due = if let Detail::Send { takes, .. } = sent.detail() { sent.at() + takes } else { sent.at() };
         message.end.map_or(due, |end| self.time(end))

@@ -98,16 +98,18 @@ impl Comparison {
         self.luck != Luck::default() || is_race(&self.aspects, &self.original, &self.edited)
     }
 
-    /// What is luck, given the same comparison with other seeds. A real difference may be missing in one of them.
+    /// What is luck, given the same comparison with other seeds. A real difference may be missing in one of them, or in half
+    /// of them if none reverses it.
     pub(crate) fn luck_among(&self, others: &[Self]) -> Luck {
         let repeats = |own: &Difference| {
             // It repeats if it has the same direction, and a good part of its size.
             let change = |one: &Difference| one.edited.cost().unwrap_or(0) - one.original.cost().unwrap_or(0);
-            let is_same = |other: &Difference| {
-                is_same_aspect(&own.edited, &other.edited)
-                    && 3 * change(other) * change(own).signum() >= change(own).abs()
-            };
-            others.iter().filter(|other| !other.aspects.iter().any(is_same)).count() <= 1
+            let sizes = others.iter().map(|other| {
+                let same = other.aspects.iter().find(|one| is_same_aspect(&own.edited, &one.edited));
+                same.map_or(0, change) * change(own).signum()
+            });
+            let misses = sizes.clone().filter(|size| 3 * size < change(own).abs()).count();
+            misses <= if sizes.min() < Some(0) { 1 } else { others.len() / 2 }
         };
         let is_luck = |topic: &Topic| {
             let mut differences = self

@@ -300,6 +300,7 @@ fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<
     let is_by_fault = |phase: &&OutagePhase| {
         phase.cause.without_elections() != OutageCause::NoLeader
             && plan.faults.iter().any(|fault| fault.lasts_at(phase.from.0))
+            || phase.cause == OutageCause::WaitingForReplica(NodeSet::EMPTY)
     };
     let has_candidates = run.spec().roles.iter().any(|role| role.rank == 1);
     let due = Time(START_UP.0 + 5 * plan.round_trip().0);

@@ -1,0 +1,140 @@
+//! The answer to an edit gives its mechanism, also where no round fails.
+
+use super::answers::more;
+use super::causes::{assert_has, bars, scenario};
+use quorate::explain::Effect;
+use quorate::model::Lang;
+use quorate::scenario::{find, to_json};
+use quorate::session::{Action, Session};
+use serde_json::{Value, json};
+
+/// A session in which a document has got other fields. Settings are merged.
+fn edited(original: Value, patch: Value) -> Session {
+    let mut document = original.clone();
+    for (field, value) in patch.as_object().expect("fields") {
+        match value.as_object() {
+            Some(settings) => settings.iter().for_each(|(key, value)| document[field][key] = value.clone()),
+            None => document[field] = value.clone(),
+        }
+    }
+    let mut session = Session::new(scenario(document), None);
+    session.apply(Action::MadeFrom(Box::new(scenario(original))));
+    session.settle();
+    session
+}
+
+fn story(id: &str) -> Value {
+    serde_json::from_str(&to_json(&find(id).expect("a scenario").unsaid())).expect("JSON")
+}
+
+fn with_settings(id: &str, settings: Value) -> String {
+    more(&edited(story(id), json!({"settings": settings})))
+}
+
+fn with_fault(id: &str, fault: Value) -> String {
+    let mut faults = story(id)["faults"].as_array().cloned().unwrap_or_default();
+    faults.push(fault);
+    more(&edited(story(id), json!({"faults": faults})))
+}
+
+#[test]
+fn a_lock_is_explained_by_the_lease_that_a_pause_meets() {
+    assert_has(&with_settings("lock-service/fencing", json!({"lease": 800})), "but its lease stays valid");
+    let early = edited(
+        story("lock-service/fencing"),
+        json!({"faults": [{"pause": "S4", "from": 410, "until": 960}]}),
+    );
+    assert_has(&more(&early), "begins before S4 has acquired the lock");
+    assert_has(
+        &with_fault("majority-lock/two-clients", json!({"pause": "S6", "from": 55, "until": 600})),
+        "its lease expires at 321 ms",
+    );
+}
+
+#[test]
+fn an_abort_is_traced_to_the_votes_that_an_acceptor_misses() {
+    let text =
+        with_fault("paxos-commit/any-acceptor-ends-it", json!({"crash": "S2", "from": 45, "until": 500}));
+    assert_has(&text, "stops the message “prepared” from S5 to S2");
+    assert_has(&text, "fills in 2 votes as “aborted”");
+}
+
+#[test]
+fn a_round_after_which_the_asker_commits_does_not_explain_an_outage() {
+    let text = with_fault("three-phase-commit/nobody-waits", json!({"crash": "S2", "from": 150}));
+    assert_eq!(text, "S2 is down (from 150 ms on), and no new write can succeed without S2.");
+}
+
+#[test]
+fn a_fault_that_acts_indirectly_is_connected_with_the_finding() {
+    assert_has(
+        &with_fault("pbft/lying-primary", json!({"crash": "S2", "from": 200, "until": 900})),
+        "times out waiting for S2 to start view 1",
+    );
+    assert_has(
+        &with_fault("primary-backup/split-brain", json!({"partition": [["S1"]], "from": 960})),
+        "“heartbeat” from S1 to S2",
+    );
+    let slow = json!({"slow": {"from": ["S3"], "by": 100}, "from": 30, "until": 60});
+    assert_has(
+        &with_fault("three-phase-commit/nobody-waits", slow),
+        "holds back the reply “vote yes” from S3",
+    );
+}
+
+#[test]
+fn a_request_whose_first_attempt_fails_in_both_runs_is_explained_by_a_retry() {
+    let session =
+        edited(story("zab/primary-order"), json!({"faults": [{"crash": "S3", "from": 308, "until": 1032}]}));
+    assert_eq!(more(&session), "Write “c” is sent to S3 at 905 ms, but S3 is down (308–1032 ms).");
+}
+
+#[test]
+fn a_setting_is_explained_by_the_step_in_which_it_acts() {
+    assert_has(&with_settings("multi-paxos/new-leader", json!({"window": 1})), "window of 1 slot is full");
+    assert_has(
+        &with_settings("raft/in-both", json!({"election": [37, 75]})),
+        "although its leader, S1, is healthy",
+    );
+    assert_has(
+        &with_settings("postgresql-patroni/alone", json!({"synchronous_mode": "off"})),
+        "In the original run, S2 cannot be promoted",
+    );
+    assert_has(
+        &with_settings("average/five-numbers", json!({"round": 8})),
+        "A round lasts 8 ms, but a message can take 14 ms",
+    );
+    assert_has(
+        &with_settings("zab/primary-order", json!({"timeout": [600, 700]})),
+        "S3, which has write “b” in its log",
+    );
+}
+
+#[test]
+fn a_read_quorum_is_not_blamed_if_the_replicas_have_other_values() {
+    let text = more(&edited(story("version-store/siblings"), json!({"thresholds": {"read": 1, "write": 1}})));
+    assert_has(&text, "the two are no longer concurrent");
+    assert!(!text.contains("Read x"), "{text}");
+}
+
+#[test]
+fn the_deciding_round_shows_the_crash_of_its_asker() {
+    let mut faults = story("raft/in-both")["faults"].clone();
+    faults[1]["from"] = json!(305);
+    assert_eq!(bars(&edited(story("raft/in-both"), json!({"faults": faults})))[1].summary.en, "S1 crashes ✗");
+}
+
+#[test]
+fn a_longer_pause_of_the_leader_is_a_cost_and_another_seed_is_luck() {
+    let verdict = |session: Session, label: &str| {
+        let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
+        rows.iter().find(|row| row.label == label).map(|row| (row.effect, row.is_luck))
+    };
+    let paused = |until: u32| json!({"protocol": "raft", "nodes": 5, "faults": [{"pause": "S2", "from": 800, "until": until}]});
+    assert_eq!(verdict(edited(paused(820), paused(920)), "Longest outage"), Some((Effect::Worse, false)));
+    let crashed = json!({"protocol": "raft", "nodes": 3, "faults": [{"crash": "S1", "from": 800}]});
+    assert_eq!(
+        verdict(edited(crashed, json!({"seed": 2})), "Succeeded on first try"),
+        Some((Effect::Neither, true))
+    );
+}
