@@ -138,3 +138,29 @@ fn a_longer_pause_of_the_leader_is_a_cost_and_another_seed_is_luck() {
         Some((Effect::Neither, true))
     );
 }
+
+#[test]
+fn no_fault_is_blamed_if_the_cluster_gets_stuck_without_it() {
+    let text = with_settings("three-phase-commit/nobody-waits", json!({"retry": [10, 15]}));
+    assert_has(&text, "gives up after 14 ms");
+    assert!(!text.contains("is down"), "{text}");
+    assert!(!with_settings("redis-sentinel/wait", json!({"wait": 3})).contains("partition"));
+    assert_has(&with_settings("lock-service/fencing", json!({"lease": 90})), "has expired");
+}
+
+#[test]
+fn an_outage_is_not_blamed_on_a_fault_that_ends_as_it_begins() {
+    let text = with_fault("raft/in-both", json!({"partition": [["S2", "S3"]], "from": 325, "until": 1000}));
+    assert_has(&text, "S1 is down (330–700 ms)");
+    assert!(!text.contains("295"), "{text}");
+}
+
+#[test]
+fn a_message_that_its_receiver_would_ignore_is_no_cause() {
+    let text = with_fault(
+        "replicated-commit/coordinator-crash",
+        json!({"partition": [["S5", "S6"]], "from": 105, "until": 700}),
+    );
+    assert_has(&text, "(105–700 ms)");
+    assert!(!text.contains("from S1 to S5"), "{text}");
+}

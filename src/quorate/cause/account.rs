@@ -368,13 +368,17 @@ impl Reading<'_> {
         });
         let (mut late, mut votes) = (Vec::from_iter(late), tally.count.votes);
         late.sort_by_cached_key(|(takes, ..)| takes.0);
-        let (takes, is_reply, fault, _) = late.into_iter().find(|(.., node)| {
+        let is_alone = late.len() == 1;
+        let (takes, is_reply, fault, voter) = late.into_iter().find(|(.., node)| {
             votes += tally.count.weight_of(*node);
             votes >= tally.count.needed
         })?;
         let ((from, until), node, name) = (self.period(round), tally.node, self.name(round));
         let fault = fault.filter(|fault| self.run.is_relevant(fault));
         let how_long = match is_reply {
+            true if is_alone => {
+                words!("{voter}’s reply to {name} takes {ms} ms", voter, name, ms = ms(takes))
+            }
             true => words!("replies to {name} take {ms} ms", name, ms = ms(takes)),
             false => words!("the request {name} takes {ms} ms to arrive", name, ms = ms(takes)),
         };

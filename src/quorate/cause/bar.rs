@@ -173,6 +173,16 @@ impl Reading<'_> {
         noted.map(text).unwrap_or_default()
     }
 
+    /// Whether a round that is open at the end of this reading gets its votes afterwards.
+    fn is_won_later(&self, round: &Round) -> bool {
+        self.run
+            .read_around(self.period(round).1)
+            .all
+            .rounds
+            .iter()
+            .any(|own| own.start == round.start && own.is_won())
+    }
+
     /// A round as a votes bar; `None` if it has no tally.
     pub(super) fn shown(&self, round: &Round) -> Option<Shown> {
         let (tally, counted) = (round.tally()?, self.counted_voters(round));
@@ -198,6 +208,9 @@ impl Reading<'_> {
             _ if is_won => self.text(&|texts| texts.summary(round)),
             Some(Kind::Crash) => {
                 words!("{node} crashes ✗", node)
+            }
+            None if self.is_won_later(round) => {
+                words!("{votes} of {total} in time ✗", votes = *votes, total = *total)
             }
             Some(_) | None => words!(
                 "{votes} of {total}, needs {needed} ✗",

@@ -8,7 +8,7 @@ use crate::explain::{Focus, Subject, ms};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Message, Part};
 use crate::scenario::words;
-use crate::sim::{Fault, Kind, Sieve};
+use crate::sim::{Fault, Kind, Record, Sieve};
 
 impl Run<'_> {
     /// Begins an account with the effect of the `new` faults if it names none of them, because they tell the runs apart.
@@ -143,7 +143,12 @@ impl Run<'_> {
         self.former_self(fault).filter(|old| ends_before(fault, old))?;
         let is_cost =
             !focus.is_of_original && matches!(focus.subject, Subject::Outage(_) | Subject::Request(_));
-        let at = fault.until.filter(|at| is_cost && !account.clauses.is_empty() && Some(*at) <= focus.at)?;
+        let at = fault.until.filter(|at| {
+            is_cost
+                && !account.clauses.is_empty()
+                && Some(*at) <= focus.at
+                && account.round.as_ref().is_none_or(|round| *at <= round.ended())
+        })?;
         let back = nodes(
             NodeId::all(self.cluster.rule().nodes()).filter(|node| self.silences(fault, *node)).collect(),
         );
@@ -158,8 +163,12 @@ impl Run<'_> {
 
     /// The node and the time of the first step from a time on that an account tells, or else of its round.
     fn first_told(&self, account: &Account, since: Time) -> Option<(NodeId, Time)> {
-        let mut notable = self.steps(since).into_iter().filter(|step| self.notice(*step) == Notice::Notable);
-        let step = notable.find(|step| account.quotes(&self.step(*step)) || account.tells(self.time(*step)));
+        let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step);
+        let is_told = &mut |step, record: &Record| {
+            account.tells(record.at())
+                && (self.notice(step) == Notice::Notable || account.quotes(&self.step(step)))
+        };
+        let step = self.cluster.trace().first(self.first_at(since)..usize::MAX, &steps, is_told);
         let round = account.round.as_ref().filter(|round| !round.is_of_original);
         step.map(|step| (self.record(step).node, self.time(step)))
             .or(round.map(|round| (round.asker(), round.ended())))

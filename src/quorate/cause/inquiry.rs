@@ -4,12 +4,12 @@
 use super::Cause;
 use super::account::Account;
 use super::run::{Run, ends_before};
-use crate::explain::{Comparison, Focus, Luck, Subject};
+use crate::explain::{Comparison, Focus, Luck, Period, Subject};
 use crate::model::listed_with_and;
 use crate::model::sliced::{Sliced, pause};
 use crate::scenario::{Deviation, Parameter, Scenario, Words, words};
 use crate::sim::{Cluster, Fault, Moment, Progress};
-use crate::verdict::{RunSummary, Service};
+use crate::verdict::{Outcome, RunSummary, Service};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -40,7 +40,7 @@ pub(crate) fn inquire(edit: Edit) -> Sliced<(Luck, Cause)> {
         let edit = Edit { comparison: compare(&luck), original, edited };
         let reduced = edit.reduced().await;
         let runs = [finished(&edit.original).await, finished(&edit.edited).await];
-        (luck, edit.cause(&reduced, runs))
+        (luck, edit.cause(&reduced, runs, edit.stuck_without_faults().await))
     })
 }
 
@@ -112,6 +112,23 @@ impl Edit {
         reduced
     }
 
+    /// Explains why the edited cluster gets stuck, if it does so without any fault too. No fault is then to blame.
+    async fn stuck_without_faults(&self) -> Option<Account> {
+        let Comparison { original, edited, .. } = &self.comparison;
+        (edited.is_stuck() && !original.is_stuck() && edited.verdict.outcome() == Outcome::Stuck)
+            .then_some(())?;
+        let mut healthy = Scenario::clone(&self.edited);
+        healthy.faults.iter_mut().for_each(|planned| planned.enabled = false);
+        let cluster = finished(&healthy).await;
+        let run = Run::new(&healthy, &*cluster);
+        let mut clauses =
+            run.outage(&Period::last(&run.summary).filter(|_| run.summary.is_stuck())?)?.clauses;
+        let first = clauses.first_mut()?;
+        *first =
+            words!("the cluster also gets stuck without any fault: {clause}", clause = std::mem::take(first));
+        Some(Account { clauses, ..Account::default() })
+    }
+
     /// A scenario without one of its edits; `None` if that is not valid.
     fn without(&self, edit: Deviation, scenario: &Scenario) -> Option<Scenario> {
         if let Deviation::Weight(node) = edit {
@@ -122,7 +139,12 @@ impl Edit {
         crate::scenario::from_json(&crate::scenario::to_json(&reverted)).is_ok().then_some(reverted)
     }
 
-    fn cause(&self, reduced: &Scenario, mut runs: [Box<dyn Cluster>; 2]) -> Cause {
+    fn cause(
+        &self,
+        reduced: &Scenario,
+        mut runs: [Box<dyn Cluster>; 2],
+        without_faults: Option<Account>,
+    ) -> Cause {
         // The headings of rounds name entries as far as the logs still have them.
         runs.iter_mut().for_each(|run| run.seek(Moment::Time(run.end())));
         let original = Run { is_original: true, ..Run::new(&self.original, &*runs[0]) };
@@ -162,7 +184,9 @@ impl Edit {
             let is_outage = focus.is_some_and(|focus| matches!(focus.subject, Subject::Outage(_)));
             account = Account::of(chance).and(is_outage.then_some(account));
         }
-        account = self.with_second(account, &edited, &original);
+        account = without_faults
+            .filter(|_| !account.faults.is_empty())
+            .unwrap_or_else(|| self.with_second(account, &edited, &original));
         if relevant.len() < self.edits(&self.edited).len() && !self.comparison.is_about_luck() {
             let names = Vec::from_iter(relevant.iter().map(|edit| self.name(*edit, reduced, &edited)));
             let edits = Words::each(|lang| {

@@ -26,33 +26,57 @@ impl Run<'_> {
     /// Explains the first fault that meets a client's lease in another way than in the original run.
     pub(super) fn other_lease(&self, original: &Run<'_>) -> Option<Account> {
         let holders = self.summary.lock_holders.iter().chain(&original.summary.lock_holders);
-        self.cluster.plan().faults.iter().filter(|fault| self.is_relevant(fault)).find_map(|fault| {
-            let node = holders.clone().map(|holder| holder.node).find(|node| {
-                self.impairment(fault).stops(*node)
-                    || self.impairment(fault).kind == ImpairmentKind::CutOff(NodeSet::only(*node))
-            })?;
-            let now = self.lease(node, fault);
-            let before = self.former_self(fault).map(|old| (original.lease(node, old), old));
-            let differs = match before {
-                Some((before, _)) => discriminant(&before) != discriminant(&now),
-                None => matches!(now, Lease::Expires(_) | Lease::Orphaned),
-            };
-            differs.then(|| {
-                let before = before.map(|(lease, old)| Account::of(original.lease_clause(lease, node, old)));
-                let account = Account::of(self.lease_clause(now, node, fault)).blaming([fault]);
-                let next = self.step_after(node, fault).filter(|_| !matches!(now, Lease::Ended(_)));
-                account.then(next).and(before.map(Account::of_original))
+        self.cluster
+            .plan()
+            .faults
+            .iter()
+            .filter(|fault| self.is_relevant(fault) && fault.from < self.summary.end)
+            .find_map(|fault| {
+                let node = holders.clone().map(|holder| holder.node).find(|node| {
+                    self.impairment(fault).stops(*node)
+                        || self.impairment(fault).kind == ImpairmentKind::CutOff(NodeSet::only(*node))
+                })?;
+                let now = self.lease(node, fault);
+                let before = self
+                    .former_self(fault)
+                    .filter(|old| old.from < original.summary.end)
+                    .map(|old| (original.lease(node, old), old));
+                let differs = match before {
+                    Some((before, _)) => discriminant(&before) != discriminant(&now),
+                    None => matches!(now, Lease::Expires(_) | Lease::Orphaned),
+                };
+                differs.then(|| {
+                    let before =
+                        before.map(|(lease, old)| Account::of(original.lease_clause(lease, node, old)));
+                    let account = Account::of(self.lease_clause(now, node, fault)).blaming([fault]);
+                    let next = self.step_after(node, fault).filter(|_| !matches!(now, Lease::Ended(_)));
+                    account.then(next).and(before.map(Account::of_original))
+                })
             })
-        })
     }
 
     /// Says what becomes of the lease of a client that a fault stops while it holds the lock.
     pub(super) fn held_lease(&self, fault: &Fault) -> Option<Account> {
         let node =
             self.summary.lock_holders.iter().find(|holder| self.impairment(fault).stops(holder.node))?.node;
-        let lease = Some(self.lease(node, fault))
-            .filter(|lease| !matches!(lease, Lease::NotAcquired | Lease::Ended(_)))?;
+        let lease = Some(self.lease(node, fault)).filter(|lease| {
+            fault.from < self.summary.end && !matches!(lease, Lease::NotAcquired | Lease::Ended(_))
+        })?;
         Some(Account::of(self.lease_clause(lease, node, fault)).blaming([fault]))
+    }
+
+    /// Tells the last lease that has ended, if its holder gave it up after a timeout, and no request has succeeded since.
+    pub(super) fn futile_lease(&self) -> Option<Account> {
+        let tenure = self.summary.lock_holders.iter().rfind(|tenure| tenure.until.is_some())?;
+        let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable).at(tenure.node);
+        let end =
+            self.cluster
+                .trace()
+                .first(self.first_at(tenure.until?.0)..usize::MAX, &steps, &mut |_, _| true)?;
+        let is_futile = self.is_timed(end)
+            && self.summary.requests.iter().all(|one| one.succeeded() < Some(tenure.from.0));
+        let start = self.last_notable(tenure.from.1).filter(|_| is_futile)?;
+        Some(Account::of(self.timed_step(start)).then(Some(self.timed_step(end))))
     }
 
     fn lease(&self, node: NodeId, fault: &Fault) -> Lease {

@@ -37,7 +37,12 @@ impl<'a> Run<'a> {
             let failing = || disturbed.filter_map(|one| self.request(one)).find(is_lasting);
             let last = Period { from: period.until, ..*period };
             let lack = || self.lack(&last, &self.faults_at_start(&last));
-            return self.continued().or_else(lack).or_else(failing).or_else(|| self.missed_deadline(period));
+            return self
+                .continued()
+                .or_else(lack)
+                .or_else(failing)
+                .or_else(|| self.futile_lease())
+                .or_else(|| self.missed_deadline(period));
         }
         let period = &self.lasting_part(period);
         let (origin, mut faults) = self.faults_behind(outage, period);
@@ -144,10 +149,16 @@ impl<'a> Run<'a> {
         Some(Account::of(self.step(step)))
     }
 
-    /// A period that lasts to the end, from the last repair on, if it began with a fault that has ended since.
+    /// A period from the last repair on, if it began with a fault that has ended since, and other faults keep it going to the end
+    /// of the run or withhold the quorum for most of it.
     fn lasting_part(&self, period: &Period) -> Period {
         let repairs = self.faults_at_start(period).into_iter().filter_map(|fault| fault.until);
-        let lasts = |at: &Time| *at < period.until && period.until == self.summary.end;
+        let lasts = |at: &Time| {
+            *at < period.until
+                && (period.until == self.summary.end
+                    || *at - period.from < period.until - *at
+                        && matches!(period.cause, OutageCause::NoQuorum(_)))
+        };
         let later = repairs.filter(lasts).max().map(|from| Period { from, ..*period });
         later.filter(|later| !self.faults_at_start(later).is_empty()).unwrap_or(*period)
     }
@@ -236,6 +247,17 @@ impl<'a> Run<'a> {
         };
         let has_decisive = effects.iter().any(|(_, without)| is_decisive(without));
         effects.retain(|(_, without)| if has_decisive { is_decisive(without) } else { *without != cause });
+        // A leader that was elected in spite of all these faults does not lose its office because of them.
+        let leader = self
+            .summary
+            .leaders
+            .iter()
+            .rfind(|own| period.shard.contains(own.node) && own.from.0 < period.from);
+        if period.cause.without_elections() == OutageCause::NoLeader
+            && leader.is_some_and(|own| effects.iter().all(|(fault, _)| fault.from < own.from.0))
+        {
+            return Vec::new();
+        }
         effects.into_iter().map(|(fault, _)| fault).take(FAULTS_MAX.1).collect()
     }
 
@@ -299,7 +321,12 @@ impl<'a> Run<'a> {
             }
             None => words!("{states}, so {cause}", states, cause),
         };
-        Some(Account::of(clause).blaming(faults.iter().copied()))
+        // A healthy leader that cannot renew its lease resigns.
+        let resigned = leader
+            .and_then(|leader| leader.until)
+            .filter(|(at, _)| *at == period.from && period.cause == OutageCause::ControllerUnreachable);
+        let step = resigned.and_then(|(_, event)| self.rule_in(event)).map(|rule| self.timed_step(rule));
+        Some(Account::of(clause).blaming(faults.iter().copied()).then(step))
     }
 
     /// The step of a node that ends an outage with this period. The end of a fault needs no sentence.

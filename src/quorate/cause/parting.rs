@@ -62,7 +62,9 @@ impl<'a> Pair<'a> {
             .or_else(|| self.other_message(false))
             .or_else(|| {
                 let mut ended = self.rounds().rev().filter(|(now, _)| self.now.period(now).1 <= self.until);
-                ended.find_map(|(now, before)| self.other_voters(now, before))
+                ended.find_map(|(now, before)| {
+                    self.other_preparation(now).or_else(|| self.other_voters(now, before))
+                })
             })
             .or_else(|| self.other_message(true))
             .or_else(|| deciding.and_then(|(now, before)| self.counted(now, before)))
@@ -217,6 +219,21 @@ impl<'a> Pair<'a> {
         Some(account.then(race.or_else(|| Some(run.step(run.rule_in(now.from.1)?)))))
     }
 
+    /// Explains a round that proposes another value by the votes that have fixed this value.
+    fn other_preparation(&self, round: &Round) -> Option<Account> {
+        let old = self.before.find(self.now.key(round), false)?;
+        let now = self
+            .now
+            .ending_in(self.now.run.cluster.trace().event_of(round.start))
+            .filter(|_| self.now.title(round) != self.before.title(old))?;
+        let account = self.other_voters(now, self.before.find(self.now.key(now), false)?)?;
+        Some(account.concluding(Some(words!(
+            "their replies lead to “{title}” instead of “{old}”",
+            title = self.now.title(round),
+            old = self.before.title(old)
+        ))))
+    }
+
     /// Explains a round that counts other voters, because a fault keeps one out or because the weights differ.
     fn other_voters(&self, now: &Round, before: &Round) -> Option<Account> {
         let (tally, old) = (now.tally()?, before.tally()?);
@@ -292,6 +309,16 @@ impl<'a> Pair<'a> {
                     twin.end.is_some_and(|end| other.run.time(end) <= self.until)
                         && twin.loss(other.run.cluster.trace()).is_none()
                 })?;
+                // A message that its receiver ignores decides nothing.
+                let (trace, arrival) = (other.run.cluster.trace(), twin.end?);
+                let has_effect = trace
+                    .event(trace.event_of(arrival))
+                    .iter()
+                    .any(|record| !matches!(record.kind, Kind::Arrive | Kind::Because));
+                other
+                    .run
+                    .rule_beside(arrival)
+                    .filter(|rule| has_effect || other.run.notice(*rule) > Notice::Routine)?;
                 let round = message.round.and_then(|round| own.shown(&own.all.rounds[round]));
                 Some((own.run.time(message.sent), Account { round, ..own.stopped(message, gap) }, *twin))
             })

@@ -36,7 +36,7 @@ impl Run<'_> {
         let is_new_rule = |step: usize| {
             self.record(step).rule().is_some_and(|rule| !original.fires(rule.code, original.summary.end))
         };
-        let mut steps = self.steps(Time(0)).into_iter();
+        let mut steps = self.steps(Time(0)).into_iter().filter(|_| original.summary.leaders.len() > 1);
         if let Some(step) = steps.find(|step| {
             is_of_successor(*step)
                 && self.is_timed(*step)
@@ -45,7 +45,7 @@ impl Run<'_> {
         }) {
             return account.concluding(Some(self.timed_step(step)));
         }
-        // A step that moves by less than a round trip only shows other random delays.
+        // A step that no timer causes, or that moves by less than a round trip, is only a side effect.
         let jitter = self.cluster.plan().round_trip();
         // An account of several sentences has the mechanism already, except for the timeout that leads to it.
         match self.step_of_setting(&account, original, until) {
@@ -57,7 +57,8 @@ impl Run<'_> {
             // The sentence on a takeover has the timeout already.
             Some(OtherStep::Moved(step, _)) if is_of_successor(step) => account,
             Some(OtherStep::Moved(step, before))
-                if !own.is_empty() && self.time(step).0.abs_diff(before.0) <= jitter.0 =>
+                if !own.is_empty()
+                    && (!self.is_timed(step) || self.time(step).0.abs_diff(before.0) <= jitter.0) =>
             {
                 account
             }

@@ -102,14 +102,16 @@ impl Comparison {
     /// of them if none reverses it.
     pub(crate) fn luck_among(&self, others: &[Self]) -> Luck {
         let repeats = |own: &Difference| {
-            // It repeats if it has the same direction, and a good part of its size.
             let change = |one: &Difference| one.edited.cost().unwrap_or(0) - one.original.cost().unwrap_or(0);
-            let sizes = others.iter().map(|other| {
-                let same = other.aspects.iter().find(|one| is_same_aspect(&own.edited, &one.edited));
-                same.map_or(0, change) * change(own).signum()
-            });
-            let misses = sizes.clone().filter(|size| 3 * size < change(own).abs()).count();
-            misses <= if sizes.min() < Some(0) { 1 } else { others.len() / 2 }
+            let same = others
+                .iter()
+                .flat_map(|other| &other.aspects)
+                .filter(|one| is_same_aspect(&own.edited, &one.edited));
+            let directions = same
+                .filter(|one| !is_alike(&one.original, &one.edited))
+                .map(|one| change(one).signum() * change(own).signum());
+            let misses = others.len() - directions.clone().filter(|direction| *direction > 0).count();
+            misses <= if directions.min() == Some(-1) { 1 } else { others.len() / 2 }
         };
         let is_luck = |topic: &Topic| {
             let mut differences = self
@@ -199,7 +201,7 @@ fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -
     let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
     // A few requests are staged, and their fate is not a statistic.
     let raced = if edited.requests.len() > FEW_REQUESTS { &RACED[..] } else { &[Topic::Outages] };
-    let differs = |one: &Difference| raced.contains(&one.topic()) && one.effect != Effect::Neither;
+    let differs = |one: &Difference| raced.contains(&one.topic()) && !is_alike(&one.original, &one.edited);
     aspects.iter().any(differs)
         && !(original.ends_in_outage() || edited.ends_in_outage())
         && (causes(original) == causes(edited) || first_leader(original) != first_leader(edited))

@@ -165,7 +165,7 @@ pub(super) fn find(
         let election = outage.phases.iter().find(|phase| phase.cause == OutageCause::Electing)?.from.0;
         let (from, _) =
             (election + GAP_MAX < outage.until).then(|| hindrance((election, outage.until)))??;
-        outage.within(from, outage.until, run)
+        state(from + Span(GAP_MAX.0 / 2)).hindrance(&shards).and(outage.within(from, outage.until, run))
     };
     let of_shards = infer(run, &shards, needs_leader);
     for (index, inferred) in of_shards.iter().enumerate() {
