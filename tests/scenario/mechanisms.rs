@@ -164,3 +164,14 @@ fn a_message_that_its_receiver_would_ignore_is_no_cause() {
     assert_has(&text, "(105–700 ms)");
     assert!(!text.contains("from S1 to S5"), "{text}");
 }
+
+#[test]
+fn a_rejected_request_that_now_gets_no_reply_is_no_gain() {
+    let session =
+        edited(story("paxos/adopts"), json!({"faults": [{"partition": [["S2"]], "from": 95, "until": 180}]}));
+    assert_eq!(
+        session.what_changed().expect("an answer").headline.en,
+        "Write “b” gets no reply before the run ends."
+    );
+    assert_has(&more(&session), "so S2 has 0 of the 2 votes");
+}

@@ -204,6 +204,12 @@ impl Reading<'_> {
                 Gap::Refused(_) => Gap::Refused(None),
                 Gap::OtherValue(_) => Gap::OtherValue(None),
                 Gap::Late(.., fault) => Gap::Late(Span(0), true, fault),
+                // A voter behind a partition may not even have got the proposal.
+                Gap::Blocked(fault @ Fault { kind: FaultKind::Partition { .. }, .. }, _)
+                    if round.has_broadcast_votes() =>
+                {
+                    Gap::Severed(fault)
+                }
                 Gap::Blocked(fault, _) if round.has_broadcast_votes() => Gap::Blocked(fault, true),
                 Gap::Blocked(fault, is_reply)
                     if gaps.iter().any(|(_, other)| *other == Gap::Blocked(fault, !is_reply)) =>

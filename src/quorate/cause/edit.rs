@@ -7,14 +7,11 @@ use super::request::name;
 use super::run::{Reading, Run, as_clause, at_ms};
 use super::{Cause, rules};
 use crate::explain::{Comparison, Focus, Period, Subject};
-use crate::model::{OutageCause, Outcome, Time};
+use crate::model::{Outcome, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Scenario, words};
-use crate::sim::{Cluster, Fault};
+use crate::sim::Cluster;
 use crate::verdict::{Outage, Request, RunResult, Tenure};
-
-/// The sentences of a gain, from which on the original run gets none.
-const SENTENCES_MAX: usize = 3;
 
 impl Cause {
     /// The event in which a proposer fixes the value that a run chooses.
@@ -35,7 +32,7 @@ impl Cause {
 
 impl Run<'_> {
     /// Explains a subject of this run without looking at another.
-    fn alone(&self, subject: &Subject) -> Option<Account> {
+    pub(super) fn alone(&self, subject: &Subject) -> Option<Account> {
         let witness = || {
             self.summary
                 .witness
@@ -101,126 +98,6 @@ impl Run<'_> {
             }
             Subject::Loss(_) | Subject::Rules(..) => self.alone(&focus.subject),
         }
-    }
-
-    /// Explains why something that goes wrong in the original run goes better in this one.
-    fn gain(&self, subject: &Subject, original: &Run<'_>, at: Time) -> Option<Account> {
-        let before = original.alone(subject)?;
-        let (moved, kept) = (self.moved(&before.faults), self.kept(&before.faults));
-        let own_rule =
-            || self.own_rule(original, self.summary.end).map(|rule| Account::of(self.timed_step(rule)));
-        let same_round = || {
-            let reading = self.read_around(at);
-            let round = reading.find(before.round.as_ref()?.key, false)?;
-            match round.tally() {
-                None => {
-                    Some(Account::of(words!("{name} now needs no confirmation", name = reading.name(round))))
-                }
-                Some(_) => {
-                    let margin = reading
-                        .margin(round, &reading.gaps(round))
-                        .filter(|_| round.is_won() && !before.faults.is_empty());
-                    margin.or_else(|| {
-                        let of_asker = self.moved(self.former).filter(|fault| {
-                            round.askers.iter().any(|node| self.impairment(fault).stops(node))
-                        });
-                        Some(self.despite(
-                            moved.or(of_asker),
-                            reading.period(round).1,
-                            reading.success(round)?,
-                        ))
-                    })
-                }
-            }
-        };
-        // The fault may no longer matter because of an earlier difference, such as another leader.
-        let is_spared = || {
-            if let Some(round) = moved.and_then(|_| Pair::new(self, original, at).other_results()) {
-                return round.without_original();
-            }
-            let pair = moved.is_none().then(|| Pair::new(self, original, at));
-            let parting = pair.and_then(|pair| {
-                pair.parting(None).map(|parting| parting.first(1).and(pair.other_leader())).or_else(own_rule)
-            });
-            let harmless = moved.or(kept).map(|fault| self.harmless_fault(fault).first(1));
-            // A round that still fails does not explain a gain.
-            let harmless =
-                harmless.filter(|one| moved.is_some() || one.round.as_ref().is_none_or(Shown::is_won));
-            parting.unwrap_or_default().first(2).and(harmless)
-        };
-        let now = match subject {
-            Subject::Loss(write) => {
-                if let Some(rescue) = self.rescue(write, original) {
-                    return Some(rescue);
-                }
-                own_rule().unwrap_or_default()
-            }
-            Subject::Outage(period) => {
-                let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
-                // A leader that is back in time need not be replaced.
-                let is_back = |fault: &&Fault| {
-                    fault.from <= period.from && fault.until.is_some_and(|at| at < period.until)
-                };
-                let returned = moved
-                    .filter(is_back)
-                    .and_then(|_| Pair::new(self, original, period.until).other_leader());
-                let shorter = returned.or_else(|| self.outage(&self.shorter(period)?));
-                shorter.or_else(|| same_round().filter(|_| !is_leaderless)).unwrap_or_else(is_spared)
-            }
-            Subject::Request(request) => {
-                let own = self.summary.counterpart(request);
-                let completes = || {
-                    let at = own?.succeeded()?;
-                    let clause =
-                        words!("{request} now succeeds at {ms} ms", request = name(request), ms = at_ms(at));
-                    let fault = moved
-                        .or(kept.filter(|fault| at <= fault.from))
-                        .filter(|fault| !fault.lasts_at(at))?;
-                    Some(self.despite(Some(fault), at, Account::of(clause)))
-                };
-                let disturbed = own.filter(|own| own.is_disturbed()).and_then(|own| self.request(own));
-                // A client sends its next request when the previous one ends, so it may miss the obstacle altogether.
-                let shifted = || {
-                    let [ms, before] = [own?, request].map(|one| at_ms(one.operation.called));
-                    let is_apart = own?.ended()? <= request.operation.called
-                        || request.timed_out? <= own?.operation.called;
-                    is_apart.then(|| Account::of(words!("the client now gets to {request} at {ms} ms instead of {before} ms, when nothing holds it up", request = name(request), ms, before)))
-                };
-                disturbed.or_else(shifted).or_else(same_round).or_else(completes).unwrap_or_else(is_spared)
-            }
-            Subject::Violation
-            | Subject::Reply(_)
-            | Subject::Result
-            | Subject::Point(_)
-            | Subject::Takeover(_)
-            | Subject::Rules(..) => Account::default(),
-        };
-        // What both runs have in common is said once. Of a longer outage, the end is what differs.
-        let (mut before, count) = (before, SENTENCES_MAX.saturating_sub(now.clauses.len()));
-        before.clauses.retain(|clause| !now.clauses.contains(clause));
-        if let Subject::Outage(period) = subject {
-            let shared = self.shared_ending(period, original).map(|rule| original.timed_step(rule));
-            before.clauses.retain(|clause| Some(clause) != shared.as_ref());
-        }
-        if matches!(subject, Subject::Outage(_)) && now.round.is_some() && moved.is_some() {
-            before.clauses.drain(..before.clauses.len().saturating_sub(1));
-        }
-        Some(now.and(Some(before.first(count).of_original())))
-    }
-
-    /// The step that ends a period of the `original` run, if this run takes it at the same time.
-    fn shared_ending(&self, period: &Period, original: &Run<'_>) -> Option<usize> {
-        let outage = original.summary.outages.iter().find(|outage| outage.until == period.until)?;
-        let rule = original.decision_behind(outage.end_event?)?;
-        self.takes(original.record(rule)).then_some(rule)
-    }
-
-    /// The period of this run that is most like a longer one of the original.
-    fn shorter(&self, period: &Period) -> Option<Period> {
-        let all = self.summary.outages.iter().flat_map(Period::all).filter(|own| own.shard == period.shard);
-        let overlap =
-            |own: &Period| own.until.min(period.until).0.saturating_sub(own.from.max(period.from).0);
-        all.filter(|own| overlap(own) > 0 || own.cause.id() == period.cause.id()).max_by_key(overlap)
     }
 
     /// Explains the value that a request returns, by the first round that its node begins for it.
@@ -318,8 +195,9 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
             .or_else(disturbed);
         // The conclusion belongs to this run, so it comes before what is said about the original.
         let parting = parting.or_else(|| Some(Account::of(conclusion.clone()?)))?;
-        let lacks_contrast =
-            ballot.is_none() && parting.clauses.len() == 1 && parting.original_from.is_none();
+        let lacks_contrast = ballot.is_none()
+            && parting.own_clauses().len() == 1
+            && !parting.round.as_ref().is_some_and(Shown::is_won);
         // A timeout only leads to an abort, and the reaction to a message decides it.
         let is_decision = |step: &usize| {
             let is_own =
@@ -329,6 +207,7 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
         let before = (lacks_contrast && matches!(result, Some((RunResult::Committed, _))))
             .then(|| original.steps(first_change).into_iter().find(is_decision))
             .flatten();
+        let parting = if before.is_some() { parting.without_original() } else { parting };
         Some(
             parting
                 .concluding(conclusion)

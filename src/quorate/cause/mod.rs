@@ -9,10 +9,10 @@
 //! | the faults and rules of one run | `run` |
 //! | what became of each vote of a round | `votes` |
 //! | a round in words, and as a votes bar | `account`, `bar` |
-//! | an outage; a request; a lost write | `outage`; `request`; `loss` |
+//! | an outage and its end; a request; a lost write | `outage`, `recovery`; `request`; `loss` |
 //! | what the quorum rules tolerate; averaging and leases, which have no votes | `rules`; `averaging`, `lock` |
 //! | the round or message in which two runs part; the step | `parting`; `steps` |
-//! | the explanation of an edit; of a fault or setting that acts indirectly; of an edit without an effect | `edit`; `effect`, `setting`; `harmless` |
+//! | the explanation of an edit; of a fault or setting that acts indirectly; of an edit without an effect | `edit`, `gain`; `effect`, `setting`; `harmless` |
 //! | reruns with other seeds, and without each edit | `inquiry` |
 
 crate::model::translations!(crate::cause);
@@ -22,12 +22,14 @@ mod averaging;
 mod bar;
 mod edit;
 mod effect;
+mod gain;
 mod harmless;
 mod inquiry;
 mod lock;
 mod loss;
 mod outage;
 mod parting;
+mod recovery;
 mod request;
 mod rules;
 mod run;

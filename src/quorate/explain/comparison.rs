@@ -2,7 +2,7 @@
 
 use super::describe::ms;
 use super::diff::{FEW_REQUESTS, aspects, is_alike, is_same_aspect};
-use super::subject::{Focus, new_failures};
+use super::subject::{Focus, new_failures, unfinished};
 use super::traits::Topic;
 use super::{Difference, Effect, Fact};
 use crate::model::Time;
@@ -236,6 +236,8 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
     );
     match (by_failures, by_successes) {
         (Ordering::Greater, _) | (Ordering::Equal, Ordering::Greater) => Effect::Worse,
+        // A request that is no longer rejected because it gets no reply at all has not improved.
+        (Ordering::Less, _) if now <= before && unfinished(edited, original).is_some() => Effect::Worse,
         (Ordering::Less, Ordering::Greater) | (Ordering::Equal, Ordering::Equal) => Effect::Neither,
         // The row shows the first tries, and fewer of those are no gain.
         (Ordering::Less, _) if now < before => Effect::Neither,

@@ -5,7 +5,7 @@ use super::describe::{
     LISTED_MAX, impairment, leadership, listed_with_and, mean, ms, read_value, request, sentence, sequence,
 };
 use super::diff::is_alike;
-use super::subject::new_failures;
+use super::subject::{new_failures, unfinished};
 use super::traits::Topic;
 use super::{Comparison, Difference, Effect, Fact, Period, Subject};
 use crate::model::{Lang, Text, said};
@@ -208,7 +208,9 @@ impl Comparison {
         let is_hopeless = writes().count() > 1
             && writes().all(|one| one.succeeded().is_none())
             && worse.iter().any(|one| one.is_write());
+        let open = unfinished(edited, original).filter(|_| failures(edited) < failures(original));
         let single = match (effect, &worse[..], &better[..]) {
+            (Effect::Worse, [], _) => open.as_ref(),
             (Effect::Worse, [one], _) => Some(*one),
             (Effect::Better, [], [one]) => edited.counterpart(one).filter(|one| one.succeeded().is_some()),
             _ => None,
@@ -227,6 +229,9 @@ impl Comparison {
                     }
                     RequestOutcome::SucceededAfterRetry => text!("{request} times out and needs a retry"),
                     RequestOutcome::Refused => text!("{request} is rejected"),
+                    RequestOutcome::Open if one.timed_out.is_none() => {
+                        text!("{request} gets no reply before the run ends")
+                    }
                     RequestOutcome::TimedOut | RequestOutcome::Open => text!("{request} times out"),
                 };
                 text.with(lang, &[("request", &request(one, lang))])

@@ -176,10 +176,12 @@ fn most_delayed(run: &RunSummary, other: &RunSummary) -> Option<Subject> {
     run.requests.iter().max_by_key(delay).copied().map(Subject::Request)
 }
 
-/// A request that only the `other` run completes, although both send it at the same time.
-fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request> {
+/// A request that only the `other` run answers, although both send it at the same time.
+pub(super) fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request> {
     let completes = |own: &Request, theirs: &Request| {
-        theirs.operation.called == own.operation.called && theirs.succeeded().is_some()
+        theirs.operation.called == own.operation.called
+            && theirs.ended().is_some()
+            && theirs.timed_out.is_none()
     };
     let mut both = run.requests.iter().zip(&other.requests);
     Some(*both.find(|(own, theirs)| own.ended().is_none() && completes(own, theirs))?.0)
