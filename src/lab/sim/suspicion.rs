@@ -4,7 +4,6 @@
 //! client back, and the client never finds the new leader.
 
 use crate::model::{NodeId, NodeSet, Op};
-use std::collections::BTreeMap;
 
 /// The number of timeouts and unknown outcomes at one node after which a client ignores redirects to it.
 pub(crate) const FAILURES_MAX: u8 = 3;
@@ -12,7 +11,8 @@ pub(crate) const FAILURES_MAX: u8 = 3;
 /// What a client has learned about the nodes since its last success.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Suspicion {
-    failures: BTreeMap<NodeId, u8>,
+    /// The nodes with at least one failure, those with at least two, and so on.
+    failed: [NodeSet; FAILURES_MAX as usize],
     /// The nodes that it asks before it follows a redirect to a suspected node again.
     untried: NodeSet,
     /// Whether one of the failed requests changes something.
@@ -26,7 +26,7 @@ pub(super) const fn is_read(op: Op) -> bool {
 
 impl Suspicion {
     fn suspects(&self, node: NodeId) -> bool {
-        self.failures.get(&node) >= Some(&FAILURES_MAX)
+        self.failed.iter().all(|nodes| nodes.contains(node))
     }
 
     /// Notes a timeout or an unknown outcome at one of a number of nodes.
@@ -36,12 +36,13 @@ impl Suspicion {
             return;
         }
         self.has_failed_write |= !is_read(op);
-        let failures = self.failures.entry(node).or_default();
-        *failures = failures.saturating_add(1);
-        let is_first_time = *failures == FAILURES_MAX;
+        let is_first_time = !self.suspects(node);
+        if let Some(nodes) = self.failed.iter_mut().find(|nodes| !nodes.contains(node)) {
+            nodes.insert(node);
+        }
         if self.untried.is_empty() && self.suspects(node) {
             // The nodes at which it has failed count as tried, but only once: one of them may have become the leader since.
-            let tried = self.failures.keys().copied().filter(|_| is_first_time).collect();
+            let tried = if is_first_time { self.failed[0] } else { NodeSet::EMPTY };
             self.untried = NodeSet::full(nodes.into()).minus(tried);
         }
         self.untried = self.untried.minus(NodeSet::only(node));

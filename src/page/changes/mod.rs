@@ -33,7 +33,7 @@ pub(crate) fn panel(panel: &PanelProps) -> Html {
         return html! { <div hidden=true /> };
     };
     html! {
-        <div class={classes!("changes-panel", changed.comparison.is_alarming().then_some("broken"))}>
+        <div class={classes!("changes-panel", changed.is_alarming.then_some("broken"))}>
             <div role="status" aria-atomic="true" aria-busy={changed.is_pending.to_string()}>
                 <b>{ crate::words::unbroken(&host.named(changed.headline.get(lang))) }</b>
                 <p>{ host.named(&reason(host, lang)) }</p>

@@ -310,7 +310,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     }
     let headlined = seen.headlined.as_ref().filter(|_| seen.answer.is_none());
     if let Some(changed) = headlined {
-        let mood = if changed.comparison.is_alarming() { view::Mood::Broken } else { view::Mood::Telling };
+        let mood = if changed.is_alarming { view::Mood::Broken } else { view::Mood::Telling };
         caption = Caption {
             text: changed.headline.get(lang).to_owned(),
             small: host.reason(lang),

@@ -64,8 +64,9 @@ impl Narrator {
         } else {
             Tale::plain(scenario, run)
         };
-        let own = scenario.interventions.iter().filter(|act| !origin.interventions.contains(act));
-        self.tale = tale.with_acts(own, run);
+        let mut own = scenario.interventions.clone();
+        own.retain(|act| !origin.interventions.contains(act));
+        self.tale = tale.with_acts(&own, run);
         let event = run.moment().1;
         match self.tale.stops().iter().position(|stop| Some(*stop) == last) {
             Some(place) if event == self.tale.stops()[place].event => {

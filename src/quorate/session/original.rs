@@ -30,6 +30,8 @@ pub struct WhatChanged {
     pub comparison: Comparison,
     /// Its headline.
     pub headline: Words,
+    /// Whether the edited run fails, or has unsafe quorum rules. The page's first download cannot compute that.
+    pub is_alarming: bool,
     /// The view that shows what the headline is about.
     pub view: View,
     /// The reason for the headline. While it is pending, this is still the reason for the previous one.
@@ -260,6 +262,7 @@ impl Session {
             edits,
             comparison: comparison.clone(),
             headline,
+            is_alarming: comparison.is_alarming(),
             view,
             cause,
             is_pending,

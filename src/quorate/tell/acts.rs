@@ -10,10 +10,10 @@ use crate::view::names;
 const ACTS_MAX: usize = 100;
 
 /// The stops for those of some manual actions that take effect in a run.
-pub(super) fn stops<'a>(acts: impl Iterator<Item = &'a Intervention>, run: &dyn Cluster) -> Vec<Stop> {
+pub(super) fn stops(acts: &[Intervention], run: &dyn Cluster) -> Vec<Stop> {
     let trace = run.trace();
     let mut records: Vec<usize> = Vec::new();
-    for record in acts.take(ACTS_MAX).filter_map(|act| record_of(act, run)) {
+    for record in acts.iter().take(ACTS_MAX).filter_map(|act| record_of(act, run)) {
         records.extend(Some(record).filter(|record| !records.contains(record)));
     }
     let stop = |index: usize| Stop {

@@ -54,7 +54,7 @@ struct Later {
     record: fn(&mut Caption, usize, &Scenario, &dyn Cluster, Lang),
     consequences: fn(&Scenario, &dyn Cluster, &[Stop]) -> Vec<Stop>,
     ending: fn(&mut Caption, &Scenario, &dyn Cluster, Lang),
-    acts: fn(&dyn Cluster) -> Vec<Stop>,
+    acts: fn(&[Intervention], &dyn Cluster) -> Vec<Stop>,
     missed: fn(&Stuck, &dyn Cluster, Lang) -> Caption,
 }
 
@@ -81,7 +81,7 @@ impl Functions for Later {
         },
         consequences: consequences::stops,
         ending: consequences::add_ending,
-        acts: |run| acts::stops(run.plan().interventions.iter(), run),
+        acts: acts::stops,
         missed: view::of_missed,
     };
 }
@@ -91,6 +91,7 @@ static LATER: Late<Later> = Late::empty();
 /// Lets the narrator tell everything in a page that is split into parts.
 pub(crate) fn fill() {
     LATER.fill();
+    view::commands::fill();
     crate::verdict::RunSummary::fill();
 }
 
@@ -185,9 +186,13 @@ impl Tale {
         own.extend(breaks(run).filter(|stop| stop.event > first).chain(ending));
         own.retain(|stop| is_wanted(story, &stops, stop));
         // A manual action is told before what else its event has.
-        let acts =
-            LATER.get().filter(|_| story.is_empty()).map(|later| (later.acts)(run)).unwrap_or_default();
-        own.splice(..0, acts.into_iter().filter(|stop| stop.event >= first));
+        let acts = LATER
+            .get()
+            .filter(|_| story.is_empty())
+            .map(|later| (later.acts)(&run.plan().interventions, run));
+        let mut acts = acts.unwrap_or_default();
+        acts.retain(|stop| stop.event >= first);
+        stops.extend(acts);
         // Beats come first, also of several stops at the same event.
         stops.extend(own);
         FAILURES.get().inspect(|late| (late.add_stops)(&mut stops, scenario, run));
@@ -211,12 +216,8 @@ impl Tale {
     }
 
     /// Adds a stop for each of the reader's own manual actions.
-    pub(crate) fn with_acts<'a>(
-        mut self,
-        acts: impl Iterator<Item = &'a Intervention>,
-        run: &dyn Cluster,
-    ) -> Self {
-        for stop in acts::stops(acts, run) {
+    pub(crate) fn with_acts(mut self, acts: &[Intervention], run: &dyn Cluster) -> Self {
+        for stop in LATER.get().map(|later| (later.acts)(acts, run)).unwrap_or_default() {
             // It is told before what else its event has.
             let place = self.stops.partition_point(|other| other.event < stop.event);
             if !self.stops.contains(&stop) {

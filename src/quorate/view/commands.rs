@@ -2,11 +2,27 @@
 //!
 //! A rule about a slot only records the value of a write. For any other command, the rules that proposed it lead to the request.
 
+use crate::model::late::{Functions, Late};
 use crate::model::{ClientId, Fact, Lang, Op, RequestId, RuleWord};
 use crate::sim::{Cluster, Kind, Record, Sieve};
 
 /// The most ballots through which a command is followed back.
 const BALLOTS_MAX: usize = 64;
+
+type Commands = Vec<(&'static str, Op)>;
+
+/// Raft has no slots, so the page's first download does without the search.
+struct Later(fn(&Record, &dyn Cluster) -> Commands);
+
+impl Functions for Later {
+    const TABLE: &'static Self = &Self(commands);
+}
+
+static LATER: Late<Later> = Late::empty();
+
+pub(crate) fn fill() {
+    LATER.fill();
+}
 
 fn get(word: &RuleWord, rule: Fact, name: &str) -> Option<u32> {
     word.args.iter().zip(rule.args).find(|((own, _), _)| *own == name).map(|(_, value)| value)
@@ -16,11 +32,16 @@ fn get(word: &RuleWord, rule: Fact, name: &str) -> Option<u32> {
 pub(crate) fn rule_sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
     let rule = record.rule()?;
     let word = run.spec().rules.get(usize::from(rule.code))?;
-    let lacks = |name: &str| get(word, rule, name) == Some(u32::MAX);
+    let commands = LATER.get().map(|later| later.0(record, run)).unwrap_or_default();
+    Some(word.sentence_about(record.node, &rule, &commands, lang))
+}
+
+/// The commands for those facts of a rule that have no value, by the names of these facts.
+fn commands(record: &Record, run: &dyn Cluster) -> Commands {
+    let lacks = |name: &str| fact(record, name, run) == Some(u32::MAX);
     let now = lacks("value").then(|| Some(("value", command(record, run)?)));
     let before = lacks("before").then(|| Some(("before", command(replaced(record, run)?, run)?)));
-    let commands = Vec::from_iter([now, before].into_iter().flatten().flatten());
-    Some(word.sentence_about(record.node, &rule, &commands, lang))
+    [now, before].into_iter().flatten().flatten().collect()
 }
 
 fn fact(record: &Record, name: &str, run: &dyn Cluster) -> Option<u32> {

@@ -30,7 +30,7 @@ mod arrows;
 mod badge;
 mod caption;
 mod checks;
-mod commands;
+pub(crate) mod commands;
 #[cfg_attr(not(test), deprecated = "use `draw::Stage`")]
 mod compat;
 mod flights;
