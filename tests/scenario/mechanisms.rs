@@ -132,6 +132,12 @@ fn a_longer_pause_of_the_leader_is_a_cost_and_another_seed_is_luck() {
     };
     let paused = |until: u32| json!({"protocol": "raft", "nodes": 5, "faults": [{"pause": "S2", "from": 800, "until": until}]});
     assert_eq!(verdict(edited(paused(820), paused(920)), "Longest outage"), Some((Effect::Worse, false)));
+    let mut faults = story("raft/in-both")["faults"].clone();
+    faults[1]["from"] = json!(310);
+    assert_eq!(
+        verdict(edited(story("raft/in-both"), json!({"faults": faults})), "Longest outage"),
+        Some((Effect::Worse, false))
+    );
     let crashed = json!({"protocol": "raft", "nodes": 3, "faults": [{"crash": "S1", "from": 800}]});
     assert_eq!(
         verdict(edited(crashed, json!({"seed": 2})), "Succeeded on first try"),
@@ -174,4 +180,11 @@ fn a_rejected_request_that_now_gets_no_reply_is_no_gain() {
         "Write “b” gets no reply before the run ends."
     );
     assert_has(&more(&session), "so S2 has 0 of the 2 votes");
+}
+
+#[test]
+fn other_participants_in_doubt_are_no_luck() {
+    let crash = json!({"faults": [{"crash": "S1", "from": 152, "until": 527}]});
+    let text = more(&edited(story("two-phase-commit/both-or-neither"), crash));
+    assert!(text.starts_with("S1 is down (152–527 ms)"), "{text}");
 }

@@ -107,18 +107,16 @@ impl Comparison {
                 .iter()
                 .flat_map(|other| &other.aspects)
                 .filter(|one| is_same_aspect(&own.edited, &one.edited));
+            // The same difference may be within the tolerance of a longer outage.
             let directions = same
-                .filter(|one| !is_alike(&one.original, &one.edited))
+                .filter(|one| has_direction(one) || 3 * change(one).abs() >= change(own).abs())
                 .map(|one| change(one).signum() * change(own).signum());
             let misses = others.len() - directions.clone().filter(|direction| *direction > 0).count();
             misses <= if directions.min() == Some(-1) { 1 } else { others.len() / 2 }
         };
         let is_luck = |topic: &Topic| {
-            let mut differences = self
-                .aspects
-                .iter()
-                .filter(|one| one.topic() == *topic && !is_alike(&one.original, &one.edited))
-                .peekable();
+            let mut differences =
+                self.aspects.iter().filter(|one| one.topic() == *topic && has_direction(one)).peekable();
             differences.peek().is_some() && !differences.any(repeats)
         };
         Luck(RACED.into_iter().filter(is_luck).collect())
@@ -192,6 +190,11 @@ impl Comparison {
     }
 }
 
+/// Whether a figure has clearly risen or fallen. Other seeds can only confirm or refute such a difference.
+fn has_direction(one: &Difference) -> bool {
+    one.original.cost() != one.edited.cost() && !is_alike(&one.original, &one.edited)
+}
+
 /// Whether times differ although the same things happen, or because another node wins the first election.
 fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -> bool {
     let causes = |run: &RunSummary| {
@@ -201,7 +204,7 @@ fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -
     let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
     // A few requests are staged, and their fate is not a statistic.
     let raced = if edited.requests.len() > FEW_REQUESTS { &RACED[..] } else { &[Topic::Outages] };
-    let differs = |one: &Difference| raced.contains(&one.topic()) && !is_alike(&one.original, &one.edited);
+    let differs = |one: &Difference| raced.contains(&one.topic()) && has_direction(one);
     aspects.iter().any(differs)
         && !(original.ends_in_outage() || edited.ends_in_outage())
         && (causes(original) == causes(edited) || first_leader(original) != first_leader(edited))
