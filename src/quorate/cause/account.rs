@@ -134,7 +134,7 @@ impl Run<'_> {
     /// Relates an account of what happens at a time to a fault that used to prevent it.
     pub(super) fn despite(&self, fault: Option<&Fault>, at: Time, mut account: Account) -> Account {
         let (Some(fault), Some(clause)) = (fault, account.clauses.first_mut()) else { return account };
-        let (event, dated, old) = (std::mem::take(clause), self.dated(fault), self.former_self(fault));
+        let (event, dated, old) = (std::mem::take(clause), self.dated(fault), self.original_fault(fault));
         *clause = if at <= fault.from {
             words!("{event}, before {fault}", event, fault = dated)
         } else if !fault.lasts_at(at) && old.is_some_and(|old| ends_before(fault, old)) {

@@ -103,7 +103,8 @@ impl Run<'_> {
     /// Explains the value that a request returns, by the first round that its node begins for it.
     fn reply(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
         let (at, node, _) = request.operation.returned?;
-        if let Some(order) = self.other_heir(request, original).or_else(|| self.overtaken(request, original))
+        if let Some(order) =
+            self.other_next_leader(request, original).or_else(|| self.overtaken(request, original))
         {
             return Some(order);
         }

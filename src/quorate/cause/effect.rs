@@ -33,9 +33,8 @@ impl Run<'_> {
         let is_takeover =
             focus.is_some_and(|focus| matches!(focus.subject, Subject::Takeover(_) | Subject::Loss(_)));
         let first_stopped = |fault: &Fault| {
-            self.read(fault.from, until)
-                .first_stopped(fault)
-                .filter(|_| is_takeover && self.former_self(fault).is_none())
+            (is_takeover && self.original_fault(fault).is_none())
+                .then(|| self.read(fault.from, until).first_stopped(fault))?
         };
         let mut earlier = new.iter().filter(|fault| fault.from <= until);
         match earlier
@@ -140,7 +139,7 @@ impl Run<'_> {
     fn comeback(&self, account: &Account, focus: &Focus) -> Option<Account> {
         let fault =
             self.moved(self.former).filter(|fault| account.faults.is_empty() && !account.names(fault))?;
-        self.former_self(fault).filter(|old| ends_before(fault, old))?;
+        self.original_fault(fault).filter(|old| ends_before(fault, old))?;
         let is_cost =
             !focus.is_of_original && matches!(focus.subject, Subject::Outage(_) | Subject::Request(_));
         let at = fault.until.filter(|at| {

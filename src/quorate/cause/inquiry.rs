@@ -151,7 +151,7 @@ impl Edit {
         let mut edited = Run { former: &runs[0].plan().faults, ..Run::new(&self.edited, &*runs[1]) };
         let (needed, mut new) = (reduced.plan().faults, Vec::new());
         for fault in &runs[1].plan().faults {
-            match (edited.former_self(fault), needed.contains(fault)) {
+            match (edited.original_fault(fault), needed.contains(fault)) {
                 (None, false) => edited.irrelevant.push(fault.clone()),
                 (old, true) if old.is_none_or(|old| fault.from < old.from || ends_before(old, fault)) => {
                     new.push(fault.clone())
@@ -180,7 +180,7 @@ impl Edit {
             let chance = words!(
                 "this is luck: the difference comes from random timeouts and delays, and disappears with other seeds"
             );
-            // One request says nothing about a difference in many.
+            // The cause of one slow request would not explain a difference in the total of many requests.
             let is_outage = focus.is_some_and(|focus| matches!(focus.subject, Subject::Outage(_)));
             account = Account::of(chance).and(is_outage.then_some(account));
         }

@@ -1,4 +1,4 @@
-//! Explains another history of a lock by what a client holds when a fault stops it. A lease expires without any round.
+//! Explains what happens to the lease of a lock holder that a fault stops. No round shows that a lease expires.
 
 use super::account::Account;
 use super::run::{Run, at_ms};
@@ -38,7 +38,7 @@ impl Run<'_> {
                 })?;
                 let now = self.lease(node, fault);
                 let before = self
-                    .former_self(fault)
+                    .original_fault(fault)
                     .filter(|old| old.from < original.summary.end)
                     .map(|old| (original.lease(node, old), old));
                 let differs = match before {
@@ -49,7 +49,9 @@ impl Run<'_> {
                     let before =
                         before.map(|(lease, old)| Account::of(original.lease_clause(lease, node, old)));
                     let account = Account::of(self.lease_clause(now, node, fault)).blaming([fault]);
-                    let next = self.step_after(node, fault).filter(|_| !matches!(now, Lease::Ended(_)));
+                    let resumed = fault.until.filter(|_| !matches!(now, Lease::Ended(_)));
+                    let next =
+                        resumed.and_then(|at| self.next_notable(node, at)).map(|step| self.timed_step(step));
                     account.then(next).and(before.map(Account::of_original))
                 })
             })
@@ -68,11 +70,7 @@ impl Run<'_> {
     /// Tells the last lease that has ended, if its holder gave it up after a timeout, and no request has succeeded since.
     pub(super) fn futile_lease(&self) -> Option<Account> {
         let tenure = self.summary.lock_holders.iter().rfind(|tenure| tenure.until.is_some())?;
-        let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable).at(tenure.node);
-        let end =
-            self.cluster
-                .trace()
-                .first(self.first_at(tenure.until?.0)..usize::MAX, &steps, &mut |_, _| true)?;
+        let end = self.next_notable(tenure.node, tenure.until?.0)?;
         let is_futile = self.is_timed(end)
             && self.summary.requests.iter().all(|one| one.succeeded() < Some(tenure.from.0));
         let start = self.last_notable(tenure.from.1).filter(|_| is_futile)?;
@@ -118,11 +116,9 @@ impl Run<'_> {
         }
     }
 
-    /// The first notable step of a node after a fault.
-    fn step_after(&self, node: NodeId, fault: &Fault) -> Option<Words> {
+    /// The first notable step of a node at or after a time.
+    fn next_notable(&self, node: NodeId, since: Time) -> Option<usize> {
         let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable).at(node);
-        let step =
-            self.cluster.trace().first(self.first_at(fault.until?)..usize::MAX, &steps, &mut |_, _| true)?;
-        Some(self.timed_step(step))
+        self.cluster.trace().first(self.first_at(since)..usize::MAX, &steps, &mut |_, _| true)
     }
 }

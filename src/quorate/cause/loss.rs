@@ -115,7 +115,7 @@ impl<'a> Run<'a> {
     }
 
     /// The next leader after the first replication of a write, if that is left unfinished, and whether that leader has the write.
-    fn heir(&self, write: &Request) -> Option<(&Tenure, bool)> {
+    fn next_leader(&self, write: &Request) -> Option<(&Tenure, bool)> {
         let (called, servers) = (write.operation.called, self.servers(write));
         let reading = self.read(called, write.timed_out?);
         let is_own = |round: &&Round| {
@@ -135,9 +135,9 @@ impl<'a> Run<'a> {
     }
 
     /// Says that the next leader finds an unfinished write in its log in only one of the runs.
-    pub(super) fn other_heir(&self, write: &Request, original: &Run<'_>) -> Option<Account> {
+    pub(super) fn other_next_leader(&self, write: &Request, original: &Run<'_>) -> Option<Account> {
         let ((now, has_it), (before, had_it)) =
-            (self.heir(write)?, original.heir(original.summary.counterpart(write)?)?);
+            (self.next_leader(write)?, original.next_leader(original.summary.counterpart(write)?)?);
         let (node, other, request, ms) = (now.node, before.node, name(write), at_ms(now.from.0));
         (has_it != had_it && node != other).then(|| Account::of(match has_it {
 true => words!("{node}, which has {request} in its log, takes over at {ms} ms instead of {other}, which lacks it", node, request, ms, other),

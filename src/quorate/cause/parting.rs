@@ -102,7 +102,7 @@ impl<'a> Pair<'a> {
         self.rounds().find_map(|(now, before)| self.other_result(now, before))
     }
 
-    /// Explains the first round from a time on that takes another time because it is won with other votes.
+    /// Explains the first round after `since` that is faster or slower because different nodes form its quorum.
     pub(super) fn other_quorum(&self, since: Time) -> Option<Account> {
         self.rounds().find_map(|(now, before)| {
             let [own, old] = [self.now.period(now), self.before.period(before)];

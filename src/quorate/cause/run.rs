@@ -186,7 +186,7 @@ impl<'a> Run<'a> {
     }
 
     /// A fault as the original run has it; `None` if it was added.
-    pub(super) fn former_self(&self, fault: &Fault) -> Option<&'a Fault> {
+    pub(super) fn original_fault(&self, fault: &Fault) -> Option<&'a Fault> {
         let is_moved = |old: &&Fault| old.kind == fault.kind && !self.cluster.plan().faults.contains(old);
         self.former.iter().find(|old| *old == fault).or_else(|| self.former.iter().find(is_moved))
     }

@@ -121,11 +121,14 @@ impl Run<'_> {
         (!account.tells(heard)).then(|| Account::of(words!("{node} times out at {ms} ms although its leader, {leader}, is healthy: it only waits {wait} ms for the next message", node, ms = at_ms(at), leader, wait = at_ms(at) - at_ms(heard))))
     }
 
-    /// Adds to the account of an outage in which no round fails the round that other weights or thresholds end at another time.
+    /// If no round of an outage fails, adds the round that the new weights or thresholds make faster or slower.
     pub(super) fn with_votes(&self, account: Account, original: &Run<'_>, focus: Option<&Focus>) -> Account {
         let Some(Focus { subject: Subject::Outage(period), .. }) = focus else { return account };
         let has_failure = account.round.as_ref().is_some_and(|round| !round.is_won());
-        match Pair::new(self, original, period.until).other_quorum(period.from).filter(|_| !has_failure) {
+        if has_failure {
+            return account;
+        }
+        match Pair::new(self, original, period.until).other_quorum(period.from) {
             Some(quorum) => quorum.after(account.without_original()),
             None => account,
         }

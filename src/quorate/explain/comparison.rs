@@ -202,7 +202,7 @@ fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -
         Vec::from_iter(periods.map(|(.., cause)| cause.without_elections().id()))
     };
     let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
-    // A few requests are staged, and their fate is not a statistic.
+    // A run with few requests is usually staged, so a request that fails in it is not a matter of luck.
     let raced = if edited.requests.len() > FEW_REQUESTS { &RACED[..] } else { &[Topic::Outages] };
     let differs = |one: &Difference| raced.contains(&one.topic()) && has_direction(one);
     aspects.iter().any(differs)

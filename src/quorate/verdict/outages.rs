@@ -153,8 +153,8 @@ pub(super) fn find(
     let needs_leader = run.spec().roles.iter().any(|role| role.is_office())
         && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
     let mut outages: Vec<Outage> = Vec::new();
-    // The first moment of a gap at which something hinders writes, with the cause.
     let state = |at: Time| Connectivity::at(run, needs_leader, at);
+    // The first moment of a gap at which something hinders writes, with the cause.
     let hindrance = |(from, until): (Time, Time)| {
         let starts = run.plan().faults.iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
         let hindered = |at| Some((at, state(at).hindrance(&shards)?));

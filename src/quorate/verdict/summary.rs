@@ -18,7 +18,6 @@ pub struct RunSummary {
     pub verdict: Verdict,
     /// The evidence for the first violation.
     pub witness: Option<Witness>,
-
     /// The faults that begin within the run.
     pub impairments: Vec<Impairment>,
     /// The nodes of each shard.
@@ -127,7 +126,6 @@ impl RunSummary {
             survivors: (is_serving && !is_out).then(|| survivors(run, !leaders.is_empty())).flatten(),
             in_doubt: tenures::in_doubt(run, &outages),
             witness: run.violations().first().map(|violation| violation.witness.clone()),
-
             impairments: faults
                 .map(|fault| Impairment::of(fault, run.plan().manner(fault), run.rule().nodes()))
                 .collect(),
