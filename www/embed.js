@@ -93,7 +93,7 @@
   let asked = 0;
 
   class QuorateRun extends HTMLElement {
-    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label since hide".split(" ");
+    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label since hide live".split(" ");
     #root = this.attachShadow({ mode: "open" });
     #given = null;
     #frame = null;
@@ -102,6 +102,8 @@
     #name = "Quorate";
     #pressed = false;
     #isNear = false;
+    /** Whether a live run is paused only because it is out of view. */
+    #isSuspended = false;
     #nearness = new IntersectionObserver((entries) => {
       this.#isNear = entries.pop().isIntersecting;
       if (this.#isNear && !this.#frame) this.#load() === "visible" ? this.#open() : this.#fetchTitle().catch(() => {});
@@ -139,7 +141,13 @@
     /** A name, or a document as text. */
     #source() {
       const given = this.#given || this.querySelector("script")?.textContent || this.getAttribute("scenario") || "";
-      return typeof given === "string" ? given.trim() : JSON.stringify(given);
+      const source = typeof given === "string" ? given.trim() : JSON.stringify(given);
+      return source || (this.#isLive() && !this.getAttribute("src") ? "raft/sandbox" : "");
+    }
+
+    /** @returns {boolean} */
+    #isLive() {
+      return ![null, "0", "false"].includes(this.getAttribute("live"));
     }
 
     #isFigure() {
@@ -247,6 +255,7 @@
       if (query.has("since") || query.has("hide")) hash.set("open", "sequence");
       put(hash, "open");
       put(hash, "at", "t");
+      if (this.#isLive()) hash.set("live", "1");
       frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;
       const wait = (time) => setTimeout(() => frame.heard || fail(silence(PAGE), PAGE), time);
       frame.onload = frame.onerror = () => wait(3000);
@@ -264,6 +273,7 @@
     #ask(deed, more) {
       const message = { id: ++asked, do: deed, ...more };
       const answer = new Promise((resolve, reject) => this.#asks.set(message.id, { message, resolve, reject }));
+      if (deed !== "seek") this.#isSuspended = false;
       if (!this.#frame) this.#open();
       if (this.#frame?.ready) this.#post(message);
       this.look();
@@ -280,6 +290,7 @@
       // To the page, a run that sleeps (see sleep.js) has been ready all the time.
       const isWaking = frame.wasReady && !frame.ready;
       if (asleep) frame.ready = frame.look = false;
+      if (event === "ready") this.#isSuspended = false;
       if (height) frame.style.height = `${height + 2}px`;
       Object.assign(this.#state, data);
       const ask = this.#asks.get(id);
@@ -301,13 +312,19 @@
       if (!frame?.heard) return;
       const look = this.#asked();
       const now = JSON.stringify(look);
-      const isIdle = this.#load() === "visible" && !this.#isNear && !this.#asks.size && !this.#state.playing;
+      const isIdle = this.#load() === "visible" && !this.#isLive() && !this.#isNear && !this.#asks.size && !this.#state.playing;
       frame.contentWindow?.postMessage({ quorateHost: { isIdle, isReady: frame.ready, look } }, "*");
       // A frame is transparent only if it has the colour scheme of its document.
       if (this.#isFigure()) frame.style.colorScheme = look.theme.replace("auto", "light dark");
       if (!frame.ready) return;
       if (frame.look !== now) this.#post({ do: "look", ...look });
       frame.look = now;
+      // A live run pauses instead of sleeping, because a reload would discard it.
+      const mustSuspend = this.#isLive() && !this.#isNear && this.#state.playing && !this.#asks.size;
+      if (this.#isSuspended ? this.#isNear : mustSuspend) {
+        this.#isSuspended = !this.#isSuspended;
+        this.#post({ do: this.#isSuspended ? "pause" : "play" });
+      }
     }
 
     play = () => this.#ask("play");
@@ -344,9 +361,9 @@
       const run = make("quorate-run");
       QuorateRun.observedAttributes.forEach((name, index) => {
         // The first three are not taken from a block: it contains its scenario, and its `lang` may be "quorate".
-        const own = (element) => element.dataset[name] || element.getAttribute(name);
-        const value = (index > 2 && (own(found) || own(block))) || asks[name];
-        if (value) run.setAttribute(name, value);
+        const own = index > 2 ? [found, block].flatMap((element) => [element.dataset[name], element.getAttribute(name)]) : [];
+        const value = [...own, asks[name]].find((value) => value || (value === "" && name === "live"));
+        if (value !== undefined) run.setAttribute(name, value);
       });
       run.scenario = (block.querySelector("code, pre") ?? block).textContent;
       if (block.localName === "div") {

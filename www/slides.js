@@ -1,8 +1,11 @@
 // Runs on the slides of reveal.js and Marp: see docs/book/en/slides.md. A deck loads this script in place of embed.js.
 
 /**
- * A `<quorate-run>`, with the methods that are used here.
- * @typedef {HTMLElement & { pause(): Promise<unknown>, step(by: number): Promise<{ moved: boolean }> }} Run
+ * A `<quorate-run>`, with the members that are used here.
+ * @typedef {HTMLElement & {
+ *   paused: boolean, duration: number,
+ *   play(): Promise<unknown>, pause(): Promise<unknown>, step(by: number): Promise<{ moved: boolean }>,
+ * }} Run
  */
 
 /**
@@ -57,6 +60,11 @@
   const started = new WeakSet();
   /** The runs whose slide has been left. */
   const left = new WeakSet();
+  /**
+   * Whether a loaded run was playing when its slide was left.
+   * @type {WeakMap<Run, boolean>}
+   */
+  const wasPlaying = new WeakMap();
   /** @type {Run[]} */
   let shown = [];
 
@@ -65,6 +73,9 @@
 
   /** @param {Run} run */
   const pause = (run) => run.pause().catch(() => stalled.add(run));
+
+  /** @param {Run} run */
+  const isLive = (run) => ![null, "0", "false"].includes(run.getAttribute("live"));
 
   // A run is scaled down if its box is too small for both its layouts, the wide and the upright one.
   const boxes = new ResizeObserver((entries) => {
@@ -103,12 +114,16 @@
     shown = IS_SPEAKER_VIEW ? [] : runsOn(SHOWN);
     for (const run of before.filter((run) => !shown.includes(run) && run.isConnected)) {
       left.add(run);
+      if (!Number.isNaN(run.duration)) wasPlaying.set(run, !run.paused);
       if (started.has(run) && !stalled.has(run)) pause(run);
       if (document.activeElement === run) takeFocusFrom(run);
     }
     for (const run of shown.filter((run) => !before.includes(run))) {
       left.delete(run);
-      if (!started.has(run) && run.getAttribute("load") !== "click") pause(run);
+      if (!started.has(run) && run.getAttribute("load") === "click") continue;
+      const plays = isLive(run) && (wasPlaying.get(run) ?? !matchMedia("(prefers-reduced-motion: reduce)").matches);
+      if (plays) run.play().catch(() => stalled.add(run));
+      else if (!started.has(run)) pause(run);
     }
   }
 
@@ -130,6 +145,7 @@
 
   /**
    * Whether it is a run's turn. Runs and fragments take their turns in the order in which they are written.
+   * A live run has no last step, so it takes no turn.
    * @param {Run} run
    * @param {number} by
    */
@@ -137,7 +153,7 @@
     const fragments = run.closest(SLIDE)?.querySelectorAll(by > 0 ? HIDDEN_FRAGMENT : SHOWN_FRAGMENT) ?? [];
     const side = by > 0 ? Node.DOCUMENT_POSITION_PRECEDING : Node.DOCUMENT_POSITION_FOLLOWING;
     const waits = run.closest(HIDDEN_FRAGMENT) || [...fragments].some((other) => run.compareDocumentPosition(other) & side);
-    return !waits && !stalled.has(run) && run.getAttribute("keys") === "host";
+    return !waits && !isLive(run) && !stalled.has(run) && run.getAttribute("keys") === "host";
   }
 
   /**

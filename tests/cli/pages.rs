@@ -236,6 +236,28 @@ fn a_document_that_mkdocs_moves_out_of_its_element_is_refused() {
 }
 
 #[test]
+fn a_live_run_may_open_after_its_duration_and_needs_no_scenario() {
+    for (name, page) in [
+        ("live.md", "```quorate live at=99999\nraft/first-election\n```"),
+        ("live.md", "```{quorate} raft/first-election\n:live:\n:at: 99999\n```"),
+        ("live.md", "[Play](https://example.org/#scenario=paxos/sandbox&t=99999&live=1)"),
+        ("live.rst", ".. quorate:: raft/first-election\n   :live:\n   :at: 99999\n"),
+        ("live.html", "<quorate-run live></quorate-run>"),
+        ("live.html", "<iframe src=\"https://example.org/?embed#live=1\"></iframe>"),
+    ] {
+        fine(name, page);
+    }
+    for (attributes, why) in [
+        ("live=false at=99999", "`at` must be a time from 0 to "),
+        ("live=no", "`live` must be one of true, false"),
+        ("live vary=none", "`live` does not apply to figures."),
+    ] {
+        let error = refused("live.md", &format!("```quorate {attributes}\nraft/first-election\n```"));
+        assert!(error.contains(why), "{attributes}: {error}");
+    }
+}
+
+#[test]
 fn what_is_wrong_is_told_with_its_line_and_column() {
     for (page, told) in [
         (

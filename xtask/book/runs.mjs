@@ -10,7 +10,7 @@ export const fragment = (source) => (isDocument(source) ? quorate(["link", "-"],
 
 function titleOf(source) {
   const protocols = asked("protocols", "--json", "--lang", LANG);
-  if (/^(cluster|script)\//.test(source) || /^{\s*"system"/.test(source)) return titleOf(quorate(["unlink", isDocument(source) ? "-" : source], source));
+  if (/^(cluster|script)\/|^[\w-]+\/sandbox$/.test(source) || /^{\s*"system"/.test(source)) return titleOf(quorate(["unlink", isDocument(source) ? "-" : source], source));
   if (!isDocument(source)) return protocols.flatMap(({ scenarios }) => scenarios).find(({ id }) => id === source).name;
   const { title, protocol } = JSON.parse(source);
   return title?.[LANG] ?? title?.en ?? title ?? protocols.find(({ id }) => id === protocol).name;
@@ -18,7 +18,8 @@ function titleOf(source) {
 
 /** A run with its poster. `attributes` are those of `<quorate-run>`, and `home` is the address of the playground. */
 export function figure(source, attributes, home) {
-  const link = fragment(source) + (attributes.at ? `&t=${attributes.at}` : "");
+  const live = [undefined, "0", "false"].includes(attributes.live) ? "" : "&live=1";
+  const link = fragment(source) + (attributes.at ? `&t=${attributes.at}` : "") + live;
   const view = ["sequence", "quorums"].includes(attributes.open) ? ["--view", attributes.open] : [];
   const varied = attributes.vary ? ["--vary", attributes.vary, ...(attributes.at ? ["--at", attributes.at] : [])] : [];
   const excerpt = ["since", "hide"].filter((name) => attributes[name]).flatMap((name) => [`--${name}`, attributes[name]]);

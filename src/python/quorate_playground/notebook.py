@@ -88,11 +88,11 @@ class Display:
 
 
 def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str | float) -> Display:
-    """Shows a live run, as the last expression of a cell or through `IPython.display.display`.
+    """Shows an interactive run, as the last expression of a cell or through `IPython.display.display`.
 
     `scenario` is a gallery name, a scenario (a mapping or a JSON string), or the path of a `.json` file.
     `options` are attributes of `<quorate-run>`: `vary`, `label`, `at`, `open`, `since`, `hide`, `controls`,
-    `edits`, `theme` and `lang`.
+    `edits`, `theme`, `lang` and `live`. With `live=True`, the cluster keeps running.
 
         show({"version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1]}, open="split")
 
@@ -102,7 +102,7 @@ def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str
     known = [name for name in OPTIONS if name != "load"]
     if unknown := options.keys() - known:
         raise TypeError(f"show() has no option {min(unknown)!r}. Valid options: {', '.join(known)}")
-    attributes = {name: str(value) for name, value in options.items()}
+    attributes = {name: json.dumps(value) if isinstance(value, bool) else str(value) for name, value in options.items()}
     if isinstance(scenario, Mapping):
         run = Run.of(json.dumps(dict(scenario)), attributes)
     elif isinstance(scenario, os.PathLike) or scenario.endswith(".json"):
@@ -115,11 +115,13 @@ def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str
 
 
 def _query_and_fragment(run: Run) -> str:
-    query = {name: value for name, value in run.attributes.items() if name not in ("at", "open", "scenario")}
+    query = {name: value for name, value in run.attributes.items() if name not in ("at", "live", "open", "scenario")}
     # A frame cannot see the colours of its host.
     if query.get("theme") == "host":
         del query["theme"]
     fragment = {"json" if run.script else "scenario": run.scenario, "open": run.attributes.get("open", "watch")}
     if at := run.attributes.get("at"):
         fragment["t"] = at
+    if run.is_live:
+        fragment["live"] = "1"
     return f"?{urlencode({'embed': '', **query})}#{urlencode(fragment, quote_via=quote)}"

@@ -1,5 +1,6 @@
 """One embedded run: its element, its check and its poster."""
 
+import json
 import re
 import tempfile
 from dataclasses import dataclass, field, replace
@@ -11,9 +12,15 @@ from xml.etree import ElementTree
 from .command import QuorateError, quorate
 
 #: The attributes of `<quorate-run>` that say how a run is shown.
-OPTIONS = ("at", "controls", "edits", "hide", "label", "lang", "load", "open", "since", "theme", "vary")
+OPTIONS = ("at", "controls", "edits", "hide", "label", "lang", "live", "load", "open", "since", "theme", "vary")
 #: An attribute after a fence. A bare value may be a list, which ends before the next name.
-OPTION = re.compile(r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,[^\s,{}=]+(?![^\s,{}]))*))""")
+OPTION = re.compile(r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,(?!live\b)[^\s,{}=]+(?![^\s,{}]))*))""")
+#: The attribute `live` after a fence, without a value.
+BARE_LIVE = re.compile(r"(?<![^\s,{])(?:data-)?live(?![^\s,}])")
+#: The scenario of a live run that names none.
+DEFAULT_SANDBOX = "raft/sandbox"
+#: The duration of a scenario that states none.
+DEFAULT_DURATION_MS = 3000
 POSTER_WIDTH_PX = 480
 #: The arguments of `quorate render` for the values of `open` that do not show the story's scene.
 POSTER_ARGUMENTS = {
@@ -26,7 +33,8 @@ POSTER_ARGUMENTS = {
 
 def fence_options(info: str) -> dict[str, str]:
     """The attributes in the text after a fence, such as `quorate vary="nodes=1..7" open=quorums`."""
-    return {name: "".join(values) for name, *values in OPTION.findall(info) if name in OPTIONS}
+    flags = {"live": ""} if BARE_LIVE.search(OPTION.sub("", info)) else {}
+    return flags | {name: "".join(values) for name, *values in OPTION.findall(info) if name in OPTIONS}
 
 
 @dataclass(frozen=True)
@@ -48,7 +56,13 @@ class Run:
     @property
     def scenario(self) -> str:
         """The document or name that is written in the page. `src` takes precedence over it."""
-        return (self.script or self.attributes.get("scenario", "")).strip()
+        written = (self.script or self.attributes.get("scenario", "")).strip()
+        return written or (DEFAULT_SANDBOX if self.is_live else "")
+
+    @property
+    def is_live(self) -> bool:
+        """Whether the run continues past its duration."""
+        return self.attributes.get("live") not in (None, "0", "false")
 
     @property
     def is_remote(self) -> bool:
@@ -122,8 +136,23 @@ class Run:
             arguments += ["--at", at]
         if (theme := self.attributes.get("theme")) in ("light", "dark"):
             arguments += ["--theme", theme]
-        is_document = self.scenario.startswith("{")
-        return quorate("render", *arguments, "--", "-" if is_document else self.scenario, stdin=self.scenario)
+        return _with_scenario(self._live_document() if self.is_live else self.scenario, "render", *arguments)
+
+    def _live_document(self) -> str:
+        """The scenario without its story, and long enough to contain the times in the attributes."""
+        document = json.loads(_with_scenario(self.scenario, "unlink"))
+        document.pop("story", None)
+        try:
+            times = [float(self.attributes.get(name) or 0) for name in ("at", "since")]
+        except ValueError:
+            raise QuorateError("`at` and `since` must be times in ms.") from None
+        document["duration"] = max(document.get("duration", DEFAULT_DURATION_MS), *times)
+        return json.dumps(document)
+
+
+def _with_scenario(scenario: str, *arguments: str) -> str:
+    """Runs a command on a document or a name in the gallery."""
+    return quorate(*arguments, "--", "-" if scenario.startswith("{") else scenario, stdin=scenario)
 
 
 def image(svg: str, address: str) -> str:

@@ -48,7 +48,7 @@ class QuorateDirective(SphinxDirective):
     optional_arguments = 1
     final_argument_whitespace = True
     has_content = True
-    option_spec = dict.fromkeys((*OPTIONS, "src"), directives.unchanged_required)
+    option_spec = dict.fromkeys((*OPTIONS, "src"), directives.unchanged_required) | {"live": directives.unchanged}
 
     def run(self) -> list[nodes.Node]:
         # Without a blank line before it, docutils takes a document for the argument.

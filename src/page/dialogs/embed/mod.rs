@@ -115,13 +115,15 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
     let figure = use_memo((ByAddress(Rc::clone(&scenario)), vary.clone(), opening), |_| {
         vary.as_ref().map(|vary| Figure::new(&scenario, vary, opening.view.unwrap_or_default()))
     });
-    let poster = use_poster(&scenario, &figure, opening, lang, is_large);
+    let live_at = host.read(|session| (session.is_live() && vary.is_none()).then(|| session.frame().at));
+    let poster = use_poster(&scenario, &figure, opening, live_at, lang, is_large);
     let snippet = Snippet {
         link: &links::link_to(host, &scenario, &scenario),
         document: &document,
         opening,
         controls: Controls::ALL[*controls].name(),
         vary: vary.as_deref(),
+        live_at,
         lang,
     };
     let preview = snippet.address(&format!("&theme={}", storage::theme_name(host.theme())));

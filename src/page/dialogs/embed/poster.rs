@@ -6,7 +6,7 @@ use crate::host::sliced::in_slices;
 use crate::platform::parts::{self, later};
 use quorate::draw::{Picture, Theme};
 use quorate::figure::Figure;
-use quorate::model::Lang;
+use quorate::model::{Lang, Time};
 use quorate::scenario::{Scenario, Words};
 use quorate::sim::{Cluster, Progress};
 use std::rc::Rc;
@@ -24,7 +24,7 @@ pub(super) struct Poster {
     pub(super) url: String,
 }
 
-type Draw = fn(&Scenario, Option<&Figure>, &mut dyn Cluster, Opening, Lang) -> Poster;
+type Draw = fn(&Scenario, Option<&Figure>, &mut dyn Cluster, Opening, Option<Time>, Lang) -> Poster;
 
 later! {
     picture: fn poster_drawer() -> Draw {
@@ -37,6 +37,7 @@ fn draw(
     figure: Option<&Figure>,
     run: &mut dyn Cluster,
     opening: Opening,
+    at: Option<Time>,
     lang: Lang,
 ) -> Poster {
     // With a background of its own, it is legible on any page.
@@ -47,24 +48,26 @@ fn draw(
         Some((figure, statement)) => {
             picture.figure(scenario, run, (statement.at, Default::default()), figure, sentence)
         }
-        None => picture.poster(scenario, run, None, opening.view, Default::default()),
+        None => picture.poster(scenario, run, at, opening.view, Default::default()),
     };
     let alt = if sentence.is_empty() { scenario.spec().name.get(lang) } else { sentence };
     Poster { alt: alt.to_owned(), url: format!("data:image/svg+xml,{}", js_sys::encode_uri_component(&svg)) }
 }
 
 /// The poster of a player, or of a figure if there is one; `None` while it is being drawn. The result is empty if the
-/// drawing code cannot be fetched, or if the run `is_large` and should not be held in memory twice.
+/// drawing code cannot be fetched, or if the run `is_large` and should not be held in memory twice. A player is drawn
+/// at the time `at`, if there is one.
 #[hook]
 pub(super) fn use_poster(
     scenario: &Rc<Scenario>,
     figure: &Rc<Option<Result<Figure, Words>>>,
     opening: Opening,
+    at: Option<Time>,
     lang: Lang,
     is_large: bool,
 ) -> Option<Rc<Option<Poster>>> {
     let update = use_force_update();
-    let key = (ByAddress(Rc::clone(scenario)), Rc::as_ptr(figure), opening, lang, is_large);
+    let key = (ByAddress(Rc::clone(scenario)), Rc::as_ptr(figure), opening, at, lang, is_large);
     // Each key has its own cell. The work stops when that is dropped.
     let cell = use_memo(key, |_| {
         let cell = Rc::new(std::cell::OnceCell::new());
@@ -80,7 +83,7 @@ pub(super) fn use_poster(
                     (wanted.strong_count() == 0 || run.advance(EVENTS) != Progress::Running).then_some(())
                 })
                 .await;
-                wanted.upgrade().map(|_| draw(&scenario, figure.as_ref(), &mut *run, opening, lang))
+                wanted.upgrade().map(|_| draw(&scenario, figure.as_ref(), &mut *run, opening, at, lang))
             };
             let poster = Rc::new(poster.await);
             if wanted.upgrade().is_some_and(|cell| cell.set(poster).is_ok()) {

@@ -4,7 +4,8 @@ use super::poster::{Poster, WIDTH};
 use super::{Opening, STORY};
 use crate::platform::dom;
 use js_sys::encode_uri_component;
-use quorate::model::Lang;
+use quorate::model::{Lang, Time};
+use quorate::scenario::of_moment;
 
 /// The height of a figure in px, as in `embed.js`.
 const FIGURE_HEIGHT: u32 = 400;
@@ -22,6 +23,8 @@ pub(super) struct Snippet<'a> {
     pub(super) controls: &'a str,
     /// The attribute `vary` of a figure; `None` for a player.
     pub(super) vary: Option<&'a str>,
+    /// The time from which a live player continues; `None` for any other player, and for a figure.
+    pub(super) live_at: Option<Time>,
     pub(super) lang: Lang,
 }
 
@@ -41,7 +44,10 @@ impl Snippet<'_> {
         match self.vary.map(|vary| escaped(&vary.replace('"', ""))) {
             Some(vary) if open == STORY.name => format!("vary=\"{vary}\""),
             Some(vary) => format!("vary=\"{vary}\" open=\"{open}\""),
-            None => format!("open=\"{open}\" controls=\"{}\"", self.controls),
+            None => {
+                let live = self.live_at.map(|at| format!(" at=\"{}\" live", at.as_ms())).unwrap_or_default();
+                format!("open=\"{open}\" controls=\"{}\"{live}", self.controls)
+            }
         }
     }
 
@@ -98,12 +104,40 @@ impl Snippet<'_> {
             Some(vary) => format!("vary={}", encode_uri_component(vary)),
             None => format!("controls={}", self.controls),
         };
-        let (base, lang, open) = (dom::base_address(), self.lang.code(), self.opening.name);
-        format!("{base}?embed&{kind}&lang={lang}{more}{}&open={open}", self.link)
+        let (base, lang) = (dom::base_address(), self.lang.code());
+        format!("{base}?embed&{kind}&lang={lang}{more}{}", self.fragment())
+    }
+
+    fn fragment(&self) -> String {
+        let live = if self.live_at.is_some() { "&live=1" } else { "" };
+        format!("{}{}{live}&open={}", self.link, of_moment(self.live_at), self.opening.name)
     }
 
     /// The height of the frame in px.
     pub(super) const fn height(&self) -> u32 {
         if self.vary.is_some() { FIGURE_HEIGHT } else { self.opening.height }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_live_player_names_its_time() {
+        let live = Snippet {
+            link: "#scenario=raft/sandbox",
+            document: "",
+            opening: STORY,
+            controls: "play",
+            vary: None,
+            live_at: Some(Time(1_200_500)),
+            lang: Lang::En,
+        };
+        assert_eq!(live.attributes(), r#"open="watch" controls="play" at="1200.5" live"#);
+        assert_eq!(live.fragment(), "#scenario=raft/sandbox&t=1200.5&live=1&open=watch");
+        let fixed = Snippet { live_at: None, ..live };
+        assert_eq!(fixed.attributes(), r#"open="watch" controls="play""#);
+        assert_eq!(fixed.fragment(), "#scenario=raft/sandbox&open=watch");
     }
 }

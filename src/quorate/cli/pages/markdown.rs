@@ -166,7 +166,9 @@ impl Block {
             words.next() == Some(LANGUAGE)
         };
         let attribute = |word: &str| {
-            let (name, value) = word.split_once('=')?;
+            let (name, value) = word
+                .split_once('=')
+                .or_else(|| matches!(word, "live" | "data-live").then_some((word, "")))?;
             let name = name.strip_prefix("data-").unwrap_or(name);
             Some(Attribute { name: name.to_owned(), value: unquoted(value).to_owned(), place })
         };

@@ -4,7 +4,7 @@ use super::{Attribute, Run, Source, Text};
 use crate::cli::source;
 use crate::figure::Figure;
 use crate::model::{Lang, said};
-use crate::scenario::{DOCUMENT_MAX, EDITABLE, Found, Refusal, Scenario, View, Words, slip};
+use crate::scenario::{DOCUMENT_MAX, DURATION_MAX, EDITABLE, Found, Refusal, Scenario, View, Words, slip};
 use crate::survive::{from_address, from_json, from_link};
 use crate::view::sequence::unknown_kind;
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -22,6 +22,15 @@ const CHOICES: [(&str, &[&str]); 5] = [
     ("theme", &["host", "light", "dark", "auto"]),
 ];
 
+/// The scenario of a live run that names none.
+const DEFAULT_SANDBOX: &str = "raft/sandbox";
+
+fn is_live(attributes: &[Attribute]) -> bool {
+    attributes
+        .iter()
+        .any(|Attribute { name, value, .. }| name == "live" && !matches!(value.as_str(), "0" | "false"))
+}
+
 /// An error in a run, with its position in the page.
 pub(crate) struct Wrong {
     pub(crate) place: usize,
@@ -34,6 +43,9 @@ pub(crate) fn scenario(run: &Run, page: &Path, lang: Lang) -> Result<Option<Scen
     match &run.source {
         Source::Written(text) if slip::is_document(&text.text) => {
             from_json(&text.text).map(Some).map_err(|refusal| explained(text, &refusal, lang))
+        }
+        Source::Written(text) if text.text.trim().is_empty() && is_live(&run.attributes) => {
+            named(DEFAULT_SANDBOX).map(Some).map_err(|refusal| wrong(&refusal))
         }
         Source::Written(text) => named(text.text.trim()).map(Some).map_err(|refusal| wrong(&refusal)),
         Source::Link(fragment) => match from_address(fragment) {
@@ -137,6 +149,10 @@ pub(crate) fn figure(
 ) -> Option<Result<Figure, Wrong>> {
     let get = |name: &str| attributes.iter().find(|attribute| attribute.name == name);
     let (vary, open) = (get("vary")?, get("open").or_else(|| get("view")));
+    if is_live(attributes) {
+        let why = said!(lang, "`live` does not apply to figures. Remove either `live` or `vary`.");
+        return Some(Err(Wrong { place: vary.place, why }));
+    }
     let view = View::NAMED.into_iter().find(|(name, _)| open.is_some_and(|open| open.value == *name));
     let figure = Figure::new(scenario, &vary.value, view.map_or(View::Scene, |(_, view)| view));
     Some(figure.map_err(|why| Wrong { place: vary.place, why: why.get(lang).to_owned() }))
@@ -151,8 +167,12 @@ pub(crate) fn refused<'a>(attributes: &'a [Attribute], scenario: &Scenario) -> V
         if let Some((_, values)) = CHOICES.iter().find(|(known, _)| known == name) {
             return (!values.contains(&value.as_str())).then(|| one_of(values));
         }
-        let end = scenario.duration.as_ms();
+        let end = if is_live(attributes) { DURATION_MAX } else { scenario.duration }.as_ms();
         match name.as_str() {
+            // Some generators write a boolean attribute as `live="live"`.
+            "live" if !["", "live", "1", "true", "0", "false"].contains(&value.as_str()) => {
+                Some(one_of(&["true", "false"]))
+            }
             "at" | "since" if value.is_empty() => None,
             "at" | "since" if !value.parse().is_ok_and(|at: f64| (0.0..=end).contains(&at)) => {
                 Some(Words::each(|lang| said!(lang, "a time from 0 to {end} ms (the end of the run)", end)))

@@ -54,7 +54,10 @@ pub(super) fn runs(page: &str) -> Vec<Run> {
 fn directive(start: usize, rest: &str, mut place: usize) -> Run {
     let (mut text, mut file, mut attributes) = (Text::default(), None, Vec::new());
     for line in rest.split_inclusive('\n') {
-        let option = line.trim().strip_prefix(':').and_then(|line| line.split_once(": "));
+        let option = line
+            .trim()
+            .strip_prefix(':')
+            .and_then(|line| line.split_once(": ").or_else(|| Some((line.strip_suffix(':')?, ""))));
         match option.filter(|_| !text.text.contains('{')) {
             Some(("src", value)) => file = Some(value.trim().to_owned()),
             Some((name, value)) => {
