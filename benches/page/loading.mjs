@@ -34,7 +34,7 @@ export async function opening({ times }) {
     await devtools.send("Network.emulateNetworkConditions", LINE);
     await page.goto(HOME, { waitUntil: "commit" });
     found.push(await page.evaluate(async () => {
-      while (!document.querySelector("[data-trace]")) await new Promise(requestAnimationFrame);
+      while (!document.querySelector(".node")) await new Promise(requestAnimationFrame);
       const paint = performance.getEntriesByName("first-contentful-paint")[0];
       return [paint.startTime, performance.now()];
     }));

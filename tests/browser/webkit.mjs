@@ -39,7 +39,7 @@ try {
   await expect(() => ask("GET", "status")).toPass({ timeout: 60_000 });
   const { sessionId, capabilities } = await ask("POST", "session", { capabilities: {} });
   const session = `session/${sessionId}`;
-  await compare(session, `http://127.0.0.1:${server.address().port}${SUB_PATH}`).finally(() => ask("DELETE", session));
+  await compare(session, `http://127.0.0.1:${server.address().port}${SUB_PATH}#scenario=raft/in-both`).finally(() => ask("DELETE", session));
   console.log(`WebKitGTK ${capabilities.browserVersion}: ${GALLERY.length} scenarios give their native traces.`);
 } finally {
   driver.kill();

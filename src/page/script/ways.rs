@@ -11,7 +11,7 @@ use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent};
 use yew::prelude::*;
 
-/// The exercises in their order, and then free play, which is `None`.
+/// The exercises in their order, and then the user's own protocol, which is `None`.
 pub(super) fn all() -> impl Iterator<Item = Option<&'static Exercise>> {
     EXERCISES.iter().map(Some).chain([None])
 }
@@ -25,7 +25,7 @@ pub(super) fn place_of(exercise: Option<&Exercise>) -> usize {
 pub(super) fn title(exercise: Option<&Exercise>, lang: Lang) -> String {
     match exercise {
         Some(known) => format!("{}. {}", place_of(exercise) + 1, known.title.get(lang)),
-        None => words::FREE_PLAY.get(lang).to_owned(),
+        None => words::OWN_PROTOCOL.get(lang).to_owned(),
     }
 }
 
@@ -104,7 +104,7 @@ pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Replaces the protocol of the open scenario by the code of free play.
+/// Replaces the protocol of the open scenario by the user's own code.
 pub(crate) fn adopt(host: &Host) {
     when_ready(host, |host| {
         let code = drafts::of(host, None).or_else(|| example(host.lang()).script().map(str::to_owned));

@@ -17,7 +17,7 @@ crate::words::words! {
     LINE: "Line {n}";
     BODY: "Message body";
     EXERCISE: "Exercise";
-    FREE_PLAY: "Free play";
+    OWN_PROTOCOL: "Write your own protocol";
     FREE_TASK: "Every node runs this code, and your changes take effect immediately. Type `node.` to see the API.";
     TASK: "Task";
     RESET: "Reset the code";

@@ -15,8 +15,8 @@ use quorate::scenario::Parameter;
 use quorate::session::{Action, Intent, Session};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
-use quorate::view::names;
 use quorate::view::sequence::{MessageDetails, rules_of};
+use quorate::view::{names, weights_matter};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -222,7 +222,8 @@ fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
         // The votes and names of a real cluster are set beside its table.
         let may = session.may_edit("weights")
             && session.scenario().cluster.is_none()
-            && !session.run().spec().phases.is_empty();
+            && !session.run().spec().phases.is_empty()
+            && weights_matter(session.run().spec(), session.focused().layout());
         session.focused().scenario().weights.get(node.index()).copied().filter(|_| may)
     })?;
     let [name, fewer, more] = host.weight_names(node, lang);

@@ -70,6 +70,38 @@ fn attribute(shape: &Shape, name: &str) -> Option<String> {
     shape.attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value.clone())
 }
 
+/// A node's visible text, followed by the rest of its description. Users of voice control say what they see (WCAG 2.5.3).
+fn accessible_name(node: &Shape, description: &str) -> String {
+    let comma = if description.contains('，') { "，" } else { ", " };
+    let mut texts = Vec::new();
+    collect_texts(node, &mut texts);
+    let mut name = String::new();
+    for (index, text) in texts.into_iter().enumerate() {
+        // Each row of a card begins with a left-aligned label.
+        if index > 0 {
+            name += if index == 1 || text.class.ends_with("start") { comma } else { " " };
+        }
+        name += &text.text;
+    }
+    let visible = format!(" {} ", name.replace(comma, " "));
+    for part in description.split(comma).filter(|part| !visible.contains(&format!(" {part} "))) {
+        if !name.is_empty() {
+            name += comma;
+        }
+        name += part;
+    }
+    name
+}
+
+fn collect_texts<'a>(shape: &'a Shape, texts: &mut Vec<&'a Shape>) {
+    if shape.tag == "text" && !shape.text.is_empty() {
+        texts.push(shape);
+    }
+    for inner in &shape.inside {
+        collect_texts(inner, texts);
+    }
+}
+
 #[derive(PartialEq, Properties)]
 struct ButtonProps {
     thing: Thing,
@@ -119,7 +151,7 @@ fn Button(props: &ButtonProps) -> Html {
             data-node={node.map(|node| node.to_string())}
             role="button"
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={name.clone()}
+            aria-label={if node.is_some() { accessible_name(shape, name) } else { name.clone() }}
             aria-pressed={is_toggle.then(|| is_chosen.to_string())}
             {onkeydown}
             onclick={tap.clone()}

@@ -106,10 +106,8 @@ super::words! {
     SHELF_CLUSTER: "Your cluster";
     GALLERY_COUNT: "{n} scenarios";
     GALLERY_PLAY: "Play {protocol}";
-    GALLERY_PLAIN: "{protocol}, no faults";
     GALLERY_EMPTY: "{protocol}, no clients";
     GALLERY_EMPTY_TEXT: "Five nodes with no clients and no faults. You send all requests manually.";
-    GALLERY_PLAIN_TEXT: "Five nodes with one vote each, one client and no faults. Use this as a starting point for your own experiments.";
     OPEN_NOW: "current";
 
     SHARE_TITLE: "Share";

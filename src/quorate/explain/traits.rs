@@ -2,7 +2,7 @@
 
 use super::Fact;
 use super::describe::LISTED_MAX;
-use crate::model::{Span, Text};
+use crate::model::{Lang, Span, Text, said};
 use crate::verdict::RunResult;
 
 /// What a fact is about, most important first. A headline mentions each topic once.
@@ -101,5 +101,38 @@ impl Fact {
             Self::Convergence(_) => (20, T::Latency, Good, NEAR, Some(text!("Time to converge")), None),
         };
         Traits { rank, topic, tone, tolerance, row, label }
+    }
+
+    /// The label of this [kind](Self::kind) of fact in a word or two, if it can be shortened.
+    pub(crate) fn short_label(&self, lang: Lang) -> Option<String> {
+        Some(match *self {
+            Self::Lost(_) => said!(lang, "lost write"),
+            Self::Violation(_) | Self::DisjointQuorums(_) | Self::LoneForker(_) => said!(lang, "unsafe"),
+            Self::Stuck(_) => said!(lang, "stuck"),
+            Self::Undecided(_) => said!(lang, "unknown"),
+            Self::Stale(_) => said!(lang, "stale read"),
+            Self::InDoubt(_) => said!(lang, "in doubt"),
+            Self::EndsInOutage(_) | Self::Outage(_) => said!(lang, "outage"),
+            Self::Unconfirmed(_) | Self::TimedOut(_) => said!(lang, "timeout"),
+            Self::Refused(_) => said!(lang, "rejected"),
+            Self::Result(Some(RunResult::Committed)) => said!(lang, "commits"),
+            Self::Result(Some(RunResult::Aborted)) => said!(lang, "aborts"),
+            Self::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "some abort"),
+            Self::Result(Some(RunResult::Unanswered)) => said!(lang, "no reply"),
+            Self::CrashesTolerated(count) => said!(lang, "tolerates {count}", count),
+            Self::SmallestQuorum(count) => said!(lang, "needs {count}", count),
+            Self::Result(_)
+            | Self::Point(..)
+            | Self::Read(_)
+            | Self::Conditional(..)
+            | Self::Downtime(_)
+            | Self::StartUp(_)
+            | Self::ByzantineWeightTolerated(_)
+            | Self::Leaders(_)
+            | Self::FirstTry(_)
+            | Self::Latency(_)
+            | Self::Convergence(_)
+            | Self::AvailableSites(_) => return None,
+        })
     }
 }

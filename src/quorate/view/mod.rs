@@ -79,7 +79,7 @@ pub use operations::{
 };
 pub use reigns::{Reign, drawn_reigns, reigns};
 #[doc(hidden)]
-pub use scene::count::Count;
+pub use scene::count::{Count, weights_matter};
 pub use sought::Sought;
 pub use tally::{Answer, Share, TallyRing};
 pub use terms::explained;

@@ -73,10 +73,10 @@ export async function addressWith(page, fits) {
   return page.url();
 }
 
-/** A node on the stage. */
+/** A node on the stage. In a large cluster, its name begins with the number that it shows. */
 export function node(page, name) {
   const nodes = page.getByRole("group", { name: /^(Cluster diagram\.|示意图；)/ });
-  return nodes.getByRole("button", { name: new RegExp(`^${name}[,，]`) });
+  return nodes.getByRole("button", { name: new RegExp(`^(\\d+[,，] ?)?${name}[,，]`) });
 }
 
 /** The middle of something on the page. */
@@ -87,7 +87,7 @@ export async function middleOf(thing) {
 
 /** Whoever leads, on the stage. */
 export function leaders(page) {
-  return page.getByRole("button", { name: /^S\d+, leader, term \d+/ });
+  return page.getByRole("button", { name: /^(\d+, )?S\d+, (([^,]+, ){0,2}leader, term \d+|term \d+, leader)/ });
 }
 
 /** The windows of the faults on the timeline, without the handles of their edges. */

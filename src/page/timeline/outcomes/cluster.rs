@@ -189,7 +189,9 @@ impl Canvas<'_> {
 
     /// The row of the cluster, with a flag at the first violation.
     pub(super) fn cluster(&self, run: &RunSummary, epochs: ArgKind, band: Band) -> Shape {
-        let (lang, mut bars, right) = (self.lang, self.bars(run, epochs, band), self.x(run.end));
+        let (lang, mut bars) = (self.lang, self.bars(run, epochs, band));
+        // An empty track after a question would suggest that no node leads.
+        let right = self.x(self.question.unwrap_or(run.end));
         let describe = |bar: &Bar| {
             format!(
                 "{:.0}–{:.0} ms{}{}",
@@ -232,15 +234,13 @@ impl Canvas<'_> {
             let body = rect("", self.x(bar.from), self.x(bar.until), bar.band);
             titled(&bar.class, describe(bar), [body].into_iter().chain(label).collect())
         }));
-        let note = match self.question {
-            Some(at) => Some((self.x(at), text!("shown after you answer"))),
-            None => (bars.is_empty()
-                && run.outages.is_empty()
-                && run.requests.iter().any(|one| one.succeeded().is_some()))
-            .then_some((self.lanes.left, text!("no outage found"))),
-        };
-        shapes.extend(note.and_then(|(x, note)| {
-            self.label("row-note", (x, right), band.0 + band.1 / 2.0, &[note.get(lang)])
+        let is_calm = self.question.is_none()
+            && bars.is_empty()
+            && run.outages.is_empty()
+            && run.requests.iter().any(|one| one.succeeded().is_some());
+        let note = is_calm.then_some(text!("no outage found").get(lang));
+        shapes.extend(note.and_then(|note| {
+            self.label("row-note", (self.lanes.left, right), band.0 + band.1 / 2.0, &[note])
         }));
         let violation = run.verdict.findings.iter().find_map(|finding| {
             let Finding::Broken(property, at) = *finding else { return None };
@@ -266,7 +266,7 @@ impl Canvas<'_> {
             .map(|(_, text)| text)
             .into_iter()
             .chain(bars.iter().map(describe))
-            .chain(note.map(|(_, note)| note.get(lang).to_owned()));
+            .chain(note.map(str::to_owned));
         self.row("", text!("Cluster").get(lang), items, shapes)
     }
 }

@@ -8,6 +8,8 @@ use quorate::verdict::{Request, RequestOutcome, RunSummary};
 
 /// The radius of a mark, in px at the usual size of letters.
 const RADIUS: f64 = 7.5;
+/// The least distance between the centres of two marks, in radii.
+const PITCH: f64 = 2.3;
 /// The most requests whose marks are moved apart.
 const FEW: usize = 5;
 
@@ -102,7 +104,7 @@ impl Canvas<'_> {
             run.requests.iter().map(|request| (self.look(request), request)).collect();
         all.sort_by_cached_key(|(look, _)| *look as u64);
         let is_shown = |(_, request): &&(Look, &Request)| self.lanes.shows(request.operation.called.0 as f64);
-        let is_crowded = all.iter().filter(is_shown).count() as f64 * 2.0 * radius > self.lanes.span();
+        let is_crowded = all.iter().filter(is_shown).count() as f64 * PITCH * radius > self.lanes.span();
         let (mut marked, mut shapes) = (Vec::<(f64, Look, &Request)>::new(), Vec::new());
         // A few requests all get a mark, which moves to the right if the one before is in its way.
         let mut places = Vec::<(&Request, f64)>::new();
@@ -111,9 +113,15 @@ impl Canvas<'_> {
             .iter()
             .filter(|one| all.len() <= FEW && self.lanes.shows(one.operation.called.0 as f64))
         {
-            let least = places.last().map_or(0.0, |(_, x)| x + 1.7 * radius);
+            let least = places.last().map_or(0.0, |(_, x)| x + PITCH * radius + 0.5);
             places.push((request, self.x(request.operation.called).max(least)));
         }
+        let mut limit = self.lanes.width - radius;
+        for (_, x) in places.iter_mut().rev() {
+            *x = x.min(limit);
+            limit = *x - PITCH * radius - 0.5;
+        }
+        let mut ticked = Vec::new();
         let alike = || all.chunk_by(|one, next| one.0 == next.0);
         for group in alike() {
             let (look, mut ticks, mut last) = (group[0].0, String::new(), f64::MIN);
@@ -121,13 +129,14 @@ impl Canvas<'_> {
                 let x = self.x(request.operation.called);
                 let x = places.iter().find(|(one, _)| std::ptr::eq(*one, *request)).map_or(x, |(_, x)| *x);
                 if !(is_crowded && look >= Look::Mismatched)
-                    && marked.iter().all(|(other, ..)| (x - other).abs() > 1.6 * radius)
+                    && marked.iter().all(|(other, ..)| (x - other).abs() > PITCH * radius)
                 {
                     marked.push((x, look, request));
                 } else if (x - last).abs() >= 2.0 {
                     // It is taller than a mark where one may cover it.
                     let reach = radius * if is_crowded && look >= Look::Mismatched { 0.6 } else { 1.4 };
                     ticks += &format!("M{} {}v{}", round(x), round(y - reach), round(2.0 * reach));
+                    ticked.push(x);
                     last = x;
                 }
             }
@@ -146,12 +155,13 @@ impl Canvas<'_> {
             let next = marked
                 .iter()
                 .map(|(other, ..)| *other)
-                .filter(|other| *other > x)
+                .chain(ticked.iter().copied())
+                .filter(|other| *other > x + 1.5 * radius)
                 .fold(self.lanes.width, f64::min);
             let (class, note) = look.style();
             let notes = [note.get(lang), if look == Look::Lost { text!("lost") } else { note }.get(lang)];
             let note = self
-                .label("request-note", (x + radius, next - radius), y, &notes)
+                .label("request-note", (x + radius, next - 2.0 * radius), y, &notes)
                 .filter(|_| look < Look::Succeeded && !is_crowded);
             let value = request
                 .operation
@@ -161,7 +171,12 @@ impl Canvas<'_> {
                 .map(|value| self.host.value_name(value))
                 .filter(|value| value.len() < 3);
             let letter = value.unwrap_or_else(|| if request.is_write() { "" } else { "R" }.to_owned());
-            let shapes = [look.outline((x, y), radius), Shape::words("request-value", (x, y - 0.5), letter)];
+            let mut label = Shape::words("request-value", (x, y - 0.5), letter);
+            if label.text.chars().count() > 1 {
+                label =
+                    label.with("textLength", round(1.6 * radius)).with("lengthAdjust", "spacingAndGlyphs");
+            }
+            let shapes = [look.outline((x, y), radius), label];
             titled(
                 class,
                 self.host.named(&describe(request, look, lang)),

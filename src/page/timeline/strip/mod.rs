@@ -1,6 +1,7 @@
 //! The strip below a timeline: the ranges of a parameter's values whose runs have the same kind of outcome.
 //!
-//! The times of a fault lie on the axis of the timeline. The ranges of any other parameter are equally wide.
+//! The times of a fault lie on the axis of the timeline. The ranges of any other parameter are equally wide, and
+//! stand in a box of their own so that they are not read as times.
 
 mod search;
 pub(crate) mod shapes;
@@ -12,6 +13,7 @@ use super::glance::row_label;
 use crate::canvas::shapes::{element, elements};
 use crate::controls::arrow;
 use crate::controls::handle::capture;
+use crate::host::asked::Controls;
 use crate::host::{Host, StripProps};
 use crate::words::{self, number, say};
 use quorate::draw::{Shape, round};
@@ -29,6 +31,8 @@ use yew::prelude::*;
 const UNASKED_RECORDS_MAX: usize = 20_000;
 /// The distance from which a mouse and a finger snap into a narrow range, in px.
 const SNAP: (f64, f64) = (4.0, 10.0);
+/// The margin beside ranges that are not times, in px.
+const INSET: f64 = 6.0;
 
 /// The parameter in use, or else the last edited one. A story begins with its last crash, or its last fault.
 pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
@@ -58,9 +62,25 @@ pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
     })
 }
 
-/// The strip, if there is a parameter to show.
+/// Whether the user has touched a fault or another parameter, or a link or an embed asks for the strip.
+fn is_wanted(host: &Host, session: &Session) -> bool {
+    if session.is_live() {
+        return session.what_changed().is_some();
+    }
+    let is_edited = session.what_changed().is_some_and(|changed| {
+        changed.original.faults != changed.edited.faults
+            || changed.edits.iter().any(|edit| edit.parameter(&changed.original, &changed.edited).is_some())
+    });
+    is_edited
+        || host.handled().parameter.get().is_some()
+        || session.selection().fault().is_some()
+        || host.is_embedded() && host.page().asked().controls == Controls::Full
+}
+
+/// The strip, if it is wanted and there is a parameter to show.
 pub(crate) fn strip(props: StripProps) -> Option<Html> {
-    let parameter = props.panel.host.read(|session| parameter(&props.panel.host, session))?;
+    let host = &props.panel.host;
+    let parameter = host.read(|session| parameter(host, session).filter(|_| is_wanted(host, session)))?;
     Some(html! { <Strip key={format!("{parameter:?}")} {parameter} {props} /> })
 }
 
@@ -85,7 +105,7 @@ impl Band {
                 .into();
         }
         [index, index + 1]
-            .map(|index| lanes.left + lanes.span() * index as f64 / self.ranges.len() as f64)
+            .map(|index| INSET + (lanes.width - 2.0 * INSET) * index as f64 / self.ranges.len() as f64)
             .into()
     }
 
@@ -149,13 +169,33 @@ impl Band {
     fn outcome(&self, index: usize) -> [&str; 3] {
         let range = &self.ranges[index];
         if self.withheld.is_some_and(|withheld| self.ranges[withheld].label == range.label) {
-            return ["tone-unknown", text!("shown after you answer").get(self.lang), ""];
+            return ["tone-unknown", "", ""];
         }
         [range.tone, range.label.get(self.lang), range.description.get(self.lang)]
     }
 
     fn text(&self, index: usize) -> String {
-        [&self.values(index), self.lang.marks().colon, self.outcome(index)[1]].concat()
+        match self.outcome(index)[1] {
+            "" => self.values(index),
+            label => [&self.values(index), self.lang.marks().colon, label].concat(),
+        }
+    }
+
+    /// The texts that a range can carry, in order of preference. A number of votes never stands alone.
+    fn labels(&self, index: usize) -> Vec<String> {
+        let (lang, values) = (self.lang, self.values(index));
+        let [long, short] = match self.outcome(index)[1] {
+            "" => ["?", "?"].map(str::to_owned),
+            label => [label.to_owned(), self.ranges[index].short_label(lang)],
+        };
+        let join = |values: &str, label: &str| [values, lang.marks().colon, label].concat();
+        let shortest = join(&values, &short);
+        let values = match () {
+            () if self.parameter.fault().is_some() => return vec![long, short],
+            () if matches!(self.parameter, Parameter::Setting(_)) || self.host.has_numbers() => values,
+            () => said!(lang, "{values} votes", values),
+        };
+        vec![join(&values, &long), join(&values, &short), shortest, short, values]
     }
 
     fn shapes(&self) -> Vec<Shape> {
@@ -163,13 +203,8 @@ impl Band {
             (self.lanes.scale, Vec::from_iter((0..self.ranges.len()).filter(|index| self.is_shown(*index))));
         order.sort_by_cached_key(|index| paint_order(self.outcome(*index)[0]));
         let shape = |index: usize| {
-            let ((left, right), [tone, label, description]) = (self.extent(index), self.outcome(index));
-            let texts = if self.parameter.fault().is_some() {
-                vec![label.to_owned()]
-            } else {
-                vec![self.text(index), self.values(index)]
-            };
-            range_shape((left, right), tone, texts, description, scale)
+            let [tone, _, description] = self.outcome(index);
+            range_shape(self.extent(index), tone, self.labels(index), description, scale)
         };
         order.into_iter().map(shape).collect()
     }
@@ -212,7 +247,7 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
     });
     let shapes = use_memo((Rc::clone(&band.ranges), lanes, lang, band.withheld), |_| elements(band.shapes()));
     let (class, title) =
-        (classes!("strip", parameter.fault().map(|_| "timed")), words::STRIP_TITLE.get(lang));
+        (classes!("strip", parameter.fault().map_or("boxed", |_| "timed")), words::STRIP_TITLE.get(lang));
     if found.is_err() || parameter.value(&band.scenario).is_none() {
         let text = if is_large { words::STRIP_LARGE } else { words::STRIP_TRIES };
         let text = say(text, lang, &[("n", &number(found.err().unwrap_or(0.0) * 100.0, 0))]);
@@ -272,10 +307,8 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
         html! { <button class="btn" type="button" tabindex="-1" aria-label={name.clone()} title={name} aria-disabled={is_last.then_some("true")} onclick={move |_| band.step(is_up)}>{ sign }</button> }
     };
     let name = wording::name(host, parameter, &band.scenario, lang);
-    let legend = match hovered.filter(|index| *index < band.ranges.len()) {
-        None if is_asked && parameter.fault().is_some() => words::STRIP_HINT.get(lang).to_owned(),
-        index => format!("{name} {}", band.text(index.unwrap_or(here))),
-    };
+    let described = hovered.filter(|index| *index < band.ranges.len()).unwrap_or(here);
+    let legend = format!("{name} {}", band.text(described));
     html! {
         <div {class} role="group" aria-label={title}>
             <svg
@@ -296,7 +329,7 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
                 onpointercancel={release}
                 onpointerleave={move |_| hovered.set(None)}
             >
-                { element(row_label(title, BAND * lanes.scale / 2.0, &lanes)) }
+                { element(row_label(if parameter.fault().is_some() { title } else { "" }, BAND * lanes.scale / 2.0, &lanes)) }
                 <g>{ (*shapes).clone() }</g>
                 { element(band.frame(here)) }
             </svg>

@@ -114,9 +114,6 @@ impl Bar<'_> {
             )
         });
         let wall = |x: f64| line("votes-wall", x, (top - 0.2, top + HEIGHTS.1 + 0.2));
-        let mut parts = Vec::from_iter(own.iter().map(|node| (node, starts[node.index()], width_of(node))));
-        // Without parts of their own, the first node stands for the others.
-        parts.extend(small.iter().next().filter(|_| own.is_empty()).map(|node| (node, 0.0, 0.0)));
         html! {
             <div>
                 <svg class="votes-bar" width="100%" height={em(top + HEIGHTS.1 + 0.3)}>
@@ -125,7 +122,7 @@ impl Bar<'_> {
                     <g>{ for others.into_iter().chain(walls.into_iter().map(wall)) }</g>
                     <g>{ for (0..marks).filter(|_| total > 0).map(|phase| self.mark(phase, vote, top)) }</g>
                 </svg>
-                { self.steppers(parts) }
+                { self.steppers(|node| (starts[node.index()], width_of(node))) }
             </div>
         }
     }

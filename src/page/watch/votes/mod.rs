@@ -13,7 +13,7 @@ use bar::Bar;
 use quorate::model::{NodeId, NodeSet, Text};
 use quorate::scenario::{Parameter, View};
 use quorate::session::Session;
-use quorate::view::Count;
+use quorate::view::{Count, weights_matter};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -41,7 +41,7 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     let field = use_node_ref();
     let width = use_size(&field).width;
-    let (scenario, origin, count, has_goal, promotes) = host.read(|session| {
+    let (scenario, origin, count, has_goal, has_weights) = host.read(|session| {
         let lab = session.focused();
         let view = session.headlined().map(|changed| changed.view).or(host.view()).unwrap_or_default();
         let mut count = Count::of(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
@@ -51,7 +51,8 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
             count.quorums.push((lab.run().rule().identities(voters), hue));
         }
         let has_goal = session.goal().is_some() && session.may_edit("thresholds");
-        (Rc::clone(lab.scenario()), Rc::clone(session.origin()), count, has_goal, lab.layout().promotes)
+        let has_weights = weights_matter(lab.run().spec(), lab.layout()) || lab.layout().has_numbers;
+        (Rc::clone(lab.scenario()), Rc::clone(session.origin()), count, has_goal, has_weights)
     });
     let known = use_memo((ByAddress(Rc::clone(&scenario)), lang), |_| {
         (scenario.rules(), outlook::of(host, &scenario, lang))
@@ -60,10 +61,14 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
     let is_split = use_memo(ByAddress(Rc::clone(&origin)), |_| std::cell::Cell::new(false));
     let differ = scenario.votes().thresholds().windows(2).any(|pair| pair[0] != pair[1]);
     is_split.set(is_split.get() || differ);
-    let has_bar = scenario.quorums.is_none() && !promotes;
+    let has_bar = scenario.quorums.is_none() && has_weights;
+    let is_live = host.read(Session::is_live);
+    let is_edited = match is_live {
+        true => scenario.weights != origin.weights,
+        false => host.read(Session::is_edited),
+    };
     // Until the reader has tried anything, the place of the button has an invitation.
-    let is_untried =
-        host.is_told() && host.handled().parameter.get().is_none() && !host.read(Session::is_edited);
+    let is_untried = host.is_told() && host.handled().parameter.get().is_none() && !is_edited;
     let is_asked = host.read(|session| session.goal().is_some());
     let may_split =
         has_bar && !is_untried && !is_asked && known.0.len() == 1 && scenario.thresholds.len() > 1;
@@ -103,18 +108,23 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
         .collect();
     let nodes = bars.iter().fold(NodeSet::EMPTY, |nodes, bar| nodes.or(bar.nodes));
     let chosen = handled.filter(|node| nodes.contains(*node)).or(nodes.iter().next());
-    let hint = chosen.filter(|_| is_untried && !is_asked).map(|node| {
+    let hint = chosen.filter(|_| is_untried && !is_asked && !is_live).map(|node| {
         html! { <span>{ say(words::VOTES_HINT, lang, &[("node", &host.name(node))]) }</span> }
     });
     let is_asked = has_goal || is_asked && host.read(|session| session.may_edit("weights"));
     let title = host.read(title);
     let deciding = host.deciding(props);
+    // The element stays even if it has no control, because the layout of the page depends on it.
+    let hidden = !has_bar && scenario.quorums.is_none() && scenario.deciding_settings().next().is_none();
+    // A sentence that came and went with the weights would move the buttons.
+    let has_outlook =
+        deciding.is_none() || known.1.has_verdict() || has_bar && !scenario.thresholds.is_empty();
     html! {
-        <section class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
+        <section {hidden} class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
             <div class="votes-head"><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.mend(host, lang).or(split).or(hint) }</div>
             <div class="votes-bars" ref={field}>{ for bars.iter().map(Bar::view) }</div>
             <div class="votes-setting">{ deciding.clone() }</div>
-            if deciding.is_none() || known.1.has_verdict() { { known.1.view(host, lang) } }
+            if has_outlook { { known.1.view(host, lang) } }
         </section>
     }
 }

@@ -75,10 +75,17 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
         (true, 1) => words::ALL_MEET,
         (true, _) => words::MEET_IN_GROUPS,
     });
+    let is_brief = essential.is_empty() && survives.is_some() && host.read(Session::is_live);
     said(
         if essential.is_empty() { "good" } else { "warn" },
         false,
-        [meet].into_iter().chain(survives).chain(change).collect::<Vec<_>>().join(lang.marks().space),
+        (!is_brief)
+            .then_some(meet)
+            .into_iter()
+            .chain(survives)
+            .chain(change)
+            .collect::<Vec<_>>()
+            .join(lang.marks().space),
     )
 }
 

@@ -47,6 +47,17 @@ pub struct OutcomeRange {
 }
 
 impl OutcomeRange {
+    /// The label in a word or two, for a narrow range.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn short_label(&self, lang: Lang) -> String {
+        match &self.kinds.0 {
+            None if self.is_examined => Some(said!(lang, "OK")),
+            kind => kind.as_ref().and_then(|kind| kind.short_label(lang)),
+        }
+        .unwrap_or_else(|| self.label.get(lang).to_owned())
+    }
+
     /// Whether it has another outcome than `other`, or a label that is not true of `other` as well.
     #[doc(hidden)]
     #[must_use]

@@ -3,8 +3,16 @@
 use super::wording::Wording;
 use super::{BUILDERS, Scene, Subject, network, quorums};
 use crate::model::picture::Layout;
-use crate::model::{Lang, NodeSet};
+use crate::model::{Lang, NodeSet, PhaseWord, Spec};
 use crate::sim::{Cluster, Frame, Health};
+
+/// Whether giving a node more votes can change a run. It cannot if replicas are promoted from outside, if every node must
+/// agree, or if the weights are initial values rather than votes.
+#[must_use]
+pub fn weights_matter(spec: &Spec, layout: &Layout) -> bool {
+    let needs_all = !spec.phases.is_empty() && spec.phases.iter().all(PhaseWord::is_unanimous);
+    !(needs_all || layout.promotes || layout.has_numbers)
+}
 
 /// Who has said yes, who is down, and who is cut off from whom.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -10,7 +10,7 @@ const part = (page, name) => votes(page).getByRole("slider", { name: `${name}’
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 
 test("a majority follows the weights, and a lowered mark leads to a run that breaks", async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   await expect(outlook(page)).toHaveText("Any two quorums overlap. Quorum survives any 2 crashes.");
   for (const quorum of ["4 of 6", "4 of 7"]) {
@@ -27,7 +27,7 @@ test("a majority follows the weights, and a lowered mark leads to a run that bre
 });
 
 test("a moved mark stays pinned over a reload, until a majority is asked for", { tag: "@full" }, async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   await mark(page).press("ArrowRight");
   await addressWith(page, ({ thresholds }) => thresholds?.elect === 4);
@@ -43,7 +43,7 @@ test("a moved mark stays pinned over a reload, until a majority is asked for", {
 });
 
 test("a part is dragged, and the drag is undone as one", { tag: "@full" }, async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   const before = await traceOf(page);
   const [x, y] = await middleOf(part(page, "S2"));
   await page.mouse.move(x, y);
@@ -57,7 +57,7 @@ test("a part is dragged, and the drag is undone as one", { tag: "@full" }, async
 });
 
 test("a cluster without votes is told so, and gets them back", { tag: "@full" }, async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   for (const name of ["S1", "S2", "S3", "S4", "S5"]) await part(page, name).press("ArrowLeft");
   await expect(outlook(page)).toHaveText("No node has a vote, so there is no quorum.");
@@ -66,7 +66,7 @@ test("a cluster without votes is told so, and gets them back", { tag: "@full" },
 });
 
 test("quorums of one phase that need not meet are not said to", { tag: "@full" }, async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   await votes(page).getByRole("slider", { name: "Quorum", exact: true }).focus();
   await page.getByRole("button", { name: "Set thresholds per phase" }).click();
@@ -77,7 +77,7 @@ test("quorums of one phase that need not meet are not said to", { tag: "@full" }
 
 test("a finger drags the mark", async ({ visitor }) => {
   const page = await visitor({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   const knob = mark(page).locator("circle");
   await page.getByRole("button", { name: "Votes", exact: true }).tap();

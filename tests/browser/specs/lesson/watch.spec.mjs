@@ -5,7 +5,7 @@ const sentence = (page) => page.getByRole("heading", { level: 2 });
 const said = async (page) => (await sentence(page).innerText()).trim();
 
 test("a first visit sees five servers, one sentence and one thing to do", async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   await expect(sentence(page)).toHaveText(/^Servers can crash, so five of them keep copies of the same log/);
   await expect(page.locator(".pic-field").getByRole("button"), "five servers and a client").toHaveCount(6);
@@ -141,7 +141,7 @@ for (const [width, height] of [[320, 640], [390, 844], [1024, 700], [1280, 720],
   test(`nothing reaches beyond the edges at ${width} px`, { tag: "@full" }, async ({ visitor }) => {
     for (const locale of ["en", "zh-CN"]) {
       const page = await visitor({ viewport: { width, height }, locale });
-      await page.goto("./");
+      await page.goto("./#scenario=raft/in-both");
       await traceOf(page);
       for (let told = 0; told < 10; told += 1) {
         expect(await overflows(page), `${locale}, sentence ${told + 1}`).toEqual([]);

@@ -12,7 +12,7 @@ const FORMS = { "the page": "./", "the one file": pathToFileURL(join(DIST, "quor
 
 for (const [form, address] of Object.entries(FORMS)) {
   test(`the help of ${form} leads to the licences`, { tag: "@full" }, async ({ page }) => {
-    await open(page, address);
+    await open(page, `${address}#scenario=raft/in-both`);
     await tool(page, "Keyboard shortcuts");
     const opened = page.context().waitForEvent("page");
     await page.getByRole("link", { name: /^Licences/ }).click();

@@ -130,7 +130,7 @@ test("a student's code and passed exercises come back", async ({ page }) => {
   await revisit(page, items, "./#scenario=script/election");
   const exercises = panel(page).getByRole("combobox", { name: "Exercise" });
   await expect(exercises.getByRole("option", { name: /✓/ })).toHaveText([/^1\. /]);
-  for (const [option, name] of [[{ index: 0 }, "register"], [{ label: "Free play" }, "own"]]) {
+  for (const [option, name] of [[{ index: 0 }, "register"], [{ label: "Write your own protocol" }, "own"]]) {
     await exercises.selectOption(option);
     await expect(editor(page)).toContainText(items[`quorate.draft.${name}`].split("\n")[0]);
   }

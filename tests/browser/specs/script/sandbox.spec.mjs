@@ -83,7 +83,7 @@ test("interpreter and editor are small, and kept for use offline once they were 
   expect(files.reduce((sum, file) => sum + gzip(readFileSync(join(DIST, file))).length, 0)).toBeLessThan(600_000);
   const page = await visitor({ serviceWorkers: "allow" });
   const kept = () => page.evaluate(async (files) => (await Promise.all(files.map((file) => caches.match(file)))).filter(Boolean).length, files);
-  await open(page, baseURL);
+  await open(page, `${baseURL}#scenario=raft/in-both`);
   await page.evaluate(() => navigator.serviceWorker.ready);
   expect(await kept()).toBe(0);
   await page.goto(baseURL + SOLVED);

@@ -26,7 +26,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
 
     test("a run that is told, from the first sentence to a goal", async ({ visitor }) => {
       const page = await visitor(look);
-      await page.goto("./");
+      await page.goto("./#scenario=raft/in-both");
       await traceOf(page);
       for (const [view, turns] of [["as it opens", 0], ["a vote", 2], ["a question", 3], ["a goal", 5]]) {
         for (let turn = 0; turn < turns; turn += 1) await page.keyboard.press("PageDown");

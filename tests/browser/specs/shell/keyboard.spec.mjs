@@ -56,12 +56,12 @@ test("a node is crashed and brought back without a pointer", { tag: "@full" }, a
   await page.keyboard.press("Enter");
   await page.keyboard.press("Enter");
   await traceAfter(page, before);
-  await expect(node(page, "S2")).toHaveAccessibleName(/^S2, crashed/);
+  await expect(node(page, "S2")).toHaveAccessibleName(/^S2, 2 votes, crashed/);
   await expect(node(page, "S2")).toBeFocused();
   await page.keyboard.press("Control+z");
   await expectTrace(page, before);
   await page.keyboard.press("c");
-  await expect(node(page, "S2")).toHaveAccessibleName(/^S2, crashed/);
+  await expect(node(page, "S2")).toHaveAccessibleName(/^S2, 2 votes, crashed/);
 });
 
 test("a fault is moved, resized, switched and removed by keys", { tag: "@full" }, async ({ quorate: page }) => {

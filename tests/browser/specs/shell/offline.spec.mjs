@@ -7,7 +7,9 @@ import { pathToFileURL } from "node:url";
 import { keepOffline } from "../../../../xtask/publish.mjs";
 import { expect, test as base } from "../../support/page.mjs";
 import { DIST, SUB_PATH, serve } from "../../support/server.mjs";
-import { gallery, open, stage, tool, traceOf } from "../../support/steps.mjs";
+import { gallery, node, open, stage, tool, traceOf } from "../../support/steps.mjs";
+
+const STORY = "#scenario=raft/in-both";
 
 const test = base.extend({
   /** A site of its own, whose page can be replaced by its next version. */
@@ -97,7 +99,8 @@ const keeps = (page, versions) => expect.poll(() => page.evaluate(async () => (a
 test("the one file opens from a disk: the minute is told, the workbench works", async ({ page }) => {
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
   await page.goto(file);
-  await page.getByRole("button", { name: /^Play/ }).click();
+  await page.getByRole("button", { name: "Take the tour" }).click();
+  await page.getByRole("button", { name: /^Play · / }).click();
   await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Servers can crash/);
   await page.getByRole("button", { name: "Details" }).click();
   await explore(page);
@@ -118,7 +121,7 @@ test("who was there once finds all of it without a network", { tag: "@full" }, a
   await page.evaluate(() => navigator.serviceWorker.ready);
   await page.context().setOffline(true);
   await page.reload();
-  await traceOf(page);
+  await expect(node(page, "S1")).toBeVisible();
   await open(page, `${site.address}?lang=en#scenario=paxos/two-proposers`);
   await gallery(page, "Half is not a majority");
   await explore(page);
@@ -128,14 +131,14 @@ test("who was there once finds all of it without a network", { tag: "@full" }, a
 test("an update leaves what is open whole, and is there at the next visit, also without a network", { tag: "@full" }, async ({ visitor, site }) => {
   const page = await visitor({ serviceWorkers: "allow" });
   const version = (page) => page.locator("html").getAttribute("data-version");
-  await open(page, site.address);
+  await open(page, site.address + STORY);
   await page.evaluate(() => navigator.serviceWorker.ready);
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe("activated");
   const oldWorker = await page.evaluateHandle(() => navigator.serviceWorker.controller);
   const releaseWorker = site.hold("offline.js");
   site.update();
   const next = await page.context().newPage();
-  await open(next, site.address);
+  await open(next, site.address + STORY);
   expect(await version(next)).toBe("next");
   // The visit ends before the new worker arrives, for two reasons. Chromium may postpone its check for an update until then.
   // And a request during the takeover restarts the old worker, which then stays active because a debugger is attached to it.
@@ -143,7 +146,7 @@ test("an update leaves what is open whole, and is there at the next visit, also 
   releaseWorker();
   // The new cache exists before it is filled. The new worker takes over only once it has every file.
   await expect.poll(() => oldWorker.evaluate(({ state }) => state)).toBe("redundant");
-  await open(next, site.address);
+  await open(next, site.address + STORY);
   await keeps(next, 2);
   // The server has none of its files any more.
   await explore(page);
@@ -159,12 +162,12 @@ test("an update leaves what is open whole, and is there at the next visit, also 
   await next.goto("about:blank");
   await next.goto(site.address);
   await keeps(next, 1);
-  await traceOf(next);
+  await expect(node(next, "S1")).toBeVisible();
 });
 
 test("after an update, the page in the HTTP cache is not used, as its files are gone", { tag: "@full" }, async ({ visitor, site }) => {
   const page = await visitor({ serviceWorkers: "allow" });
-  await open(page, site.address);
+  await open(page, site.address + STORY);
   await page.evaluate(() => navigator.serviceWorker.ready);
   site.update();
   await page.evaluate(async () => {
@@ -179,6 +182,6 @@ test("after an update, the page in the HTTP cache is not used, as its files are 
     expect(await page.locator("html").getAttribute("data-version")).toBe("next");
     expect(page.url()).toBe(site.address);
     await keeps(page, 1);
-    await traceOf(page);
+    await expect(node(page, "S1")).toBeVisible();
   }
 });

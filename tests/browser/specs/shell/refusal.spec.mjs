@@ -49,7 +49,8 @@ test("a stored session that cannot be read is said once and forgotten", async ({
   await page.evaluate(() => localStorage.setItem("quorate.session", "#s=1.AAAA"));
   const comeBack = async () => {
     await page.goto("about:blank");
-    await open(page, "./");
+    await page.goto("./");
+    await expect(page.getByRole("region", { name: "Diagram" })).toBeVisible();
   };
   await comeBack();
   await expectRefusal(page, "Your last scenario could not be restored, so the default scenario was opened.", "`#s` must be");

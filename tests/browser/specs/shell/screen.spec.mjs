@@ -74,10 +74,10 @@ test("where weights do not decide, the setting that does stands with the votes",
   await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(9);
 });
 
-test("the first screen moves, unless motion is reduced", async ({ visitor }) => {
+test("the first story moves, unless motion is reduced", async ({ visitor }) => {
   for (const [reducedMotion, moves] of [["no-preference", true], ["reduce", false]]) {
     const page = await visitor({ reducedMotion });
-    await page.goto("./");
+    await page.goto("./#scenario=raft/in-both");
     await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
     expect(await page.evaluate(() => document.getAnimations().length > 0)).toBe(moves);
   }

@@ -57,7 +57,7 @@ test("a message that is held stays until it is let go", { tag: "@full" }, async 
 });
 
 test("an empty cluster is asked by hand, and every timer is fired by hand", { tag: "@full" }, async ({ page }) => {
-  await open(page, "./");
+  await open(page, "./#scenario=raft/in-both");
   await page.getByRole("button", { name: /Scenarios|Gallery/ }).first().click();
   await page.getByRole("dialog").getByRole("button", { name: /^Raft .*scenarios$/ }).click();
   await page.getByRole("dialog").getByRole("button", { name: /^Raft, no clients/ }).click();

@@ -19,7 +19,7 @@ async function drag(page, from, to) {
 }
 
 test("the catalogue asks, a row plays its run, and the advice mends two sites", async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await gallery(page, "Will my cluster survive?");
   await expect(row(page, "Frankfurt")).toContainText("stops");
   await expect(site(page, "Frankfurt")).toHaveAccessibleName("Site Frankfurt, down");

@@ -9,12 +9,12 @@ const sentence = (page) => page.getByRole("heading", { level: 2 });
 const start = (page) => page.getByRole("slider", { name: "Crash of S1: start" });
 
 test("the crash of the first story is dragged to where a write arrives but times out", async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   const before = await traceOf(page);
   const [x, y] = await middleOf(start(page).locator(".fault-edge"));
   await page.mouse.move(x, y);
   await page.mouse.down();
-  await expectRange(page, /^Crash of S1 at 321–.*: shown after you answer$/);
+  await expectRange(page, /^Crash of S1 at 321–[\d.,]+ ms$/);
   await page.mouse.move(x - 12, y, { steps: 4 });
   await page.mouse.up();
   await expectRange(page, "Crash of S1 at 301–321 ms: a write arrives but times out");
@@ -24,7 +24,7 @@ test("the crash of the first story is dragged to where a write arrives but times
 });
 
 test("keys move a fault's edge and choose a range; an edge stops before the other", async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   await start(page).press("ArrowLeft");
   await expect(start(page)).toHaveAttribute("aria-valuenow", "320");
@@ -42,7 +42,7 @@ test("keys move a fault's edge and choose a range; an edge stops before the othe
 
 test("a finger moves the crash on a phone", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
-  await page.goto("./");
+  await page.goto("./#scenario=raft/in-both");
   const before = await traceOf(page);
   await start(page).locator(".fault-edge").tap();
   // The range is five pixels wide, and the finger lands beside it.
