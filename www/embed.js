@@ -3,9 +3,8 @@
 (() => {
   const script = document.currentScript;
   if (!script || customElements.get("quorate-run")) return;
-  const HOME = new URL(".", script.src).href;
   // From a disk, browsers load neither modules nor wasm, but they do open the page in one file.
-  const PAGE = HOME.startsWith("file:") ? `${HOME}quorate.html` : HOME;
+  const PAGE = new URL(script.src.startsWith("file:") ? "quorate.html" : ".", script.src).href;
   const BLOCKS = "code.language-quorate, div.language-quorate, pre.quorate, .highlight-quorate";
   const TEXTS = {
     en: {
@@ -102,8 +101,6 @@
     #name = "Quorate";
     #pressed = false;
     #isNear = false;
-    /** Whether a live run is paused only because it is out of view. */
-    #isSuspended = false;
     #nearness = new IntersectionObserver((entries) => {
       this.#isNear = entries.pop().isIntersecting;
       if (this.#isNear && !this.#frame) this.#load() === "visible" ? this.#open() : this.#fetchTitle().catch(() => {});
@@ -140,14 +137,9 @@
 
     /** A name, or a document as text. */
     #source() {
+      const sandbox = this.getAttribute("live") !== null && !this.getAttribute("src") ? "raft/sandbox" : "";
       const given = this.#given || this.querySelector("script")?.textContent || this.getAttribute("scenario") || "";
-      const source = typeof given === "string" ? given.trim() : JSON.stringify(given);
-      return source || (this.#isLive() && !this.getAttribute("src") ? "raft/sandbox" : "");
-    }
-
-    /** @returns {boolean} */
-    #isLive() {
-      return ![null, "0", "false"].includes(this.getAttribute("live"));
+      return typeof given === "string" ? given.trim() || sandbox : JSON.stringify(given);
     }
 
     #isFigure() {
@@ -195,8 +187,9 @@
       if (this.#isFigure() && this.#load() !== "click" && !picture.role) return make("div", { tabindex: 0 }, picture);
       const { lang, accent } = this.#asked();
       const { run } = TEXTS[lang];
-      const poster = make("div", {}, picture, make("button", { "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run));
-      poster.lastChild.style.background = `lch(from ${accent} min(l, 44) c h / 1)`;
+      const button = make("button", { "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run);
+      const poster = make("div", {}, picture, button);
+      button.style.background = `lch(from ${accent} min(l, 44) c h / 1)`;
       poster.addEventListener("click", () => {
         this.#pressed = true;
         this.play().catch(() => {});
@@ -247,15 +240,15 @@
       const look = this.#asked();
       frame.look = JSON.stringify(look);
       const query = new URLSearchParams({ embed: "", ...look });
-      const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open: "watch" });
-      const put = (part, name, short = name) => this.getAttribute(name) && part.set(short, this.getAttribute(name));
+      const open = this.getAttribute("open") || (this.getAttribute("since") || this.getAttribute("hide") ? "sequence" : "watch");
+      const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open });
       // slides.js sets `slide`.
-      for (const name of "controls edits keys slide label since hide".split(" ")) put(query, name);
+      for (const name of "controls edits keys slide label since hide".split(" ")) {
+        if (this.getAttribute(name)) query.set(name, this.getAttribute(name));
+      }
       if (this.#isFigure()) query.set("vary", this.getAttribute("vary"));
-      if (query.has("since") || query.has("hide")) hash.set("open", "sequence");
-      put(hash, "open");
-      put(hash, "at", "t");
-      if (this.#isLive()) hash.set("live", "1");
+      if (this.getAttribute("at")) hash.set("t", this.getAttribute("at"));
+      if (this.getAttribute("live") !== null) hash.set("live", this.getAttribute("live") || "1");
       frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;
       const wait = (time) => setTimeout(() => frame.heard || fail(silence(PAGE), PAGE), time);
       frame.onload = frame.onerror = () => wait(3000);
@@ -270,10 +263,9 @@
     }
 
     /** Asks the run for something, once it is ready. */
-    #ask(deed, more) {
-      const message = { id: ++asked, do: deed, ...more };
+    #ask(request) {
+      const message = { id: ++asked, ...request };
       const answer = new Promise((resolve, reject) => this.#asks.set(message.id, { message, resolve, reject }));
-      if (deed !== "seek") this.#isSuspended = false;
       if (!this.#frame) this.#open();
       if (this.#frame?.ready) this.#post(message);
       this.look();
@@ -290,7 +282,6 @@
       // To the page, a run that sleeps (see sleep.js) has been ready all the time.
       const isWaking = frame.wasReady && !frame.ready;
       if (asleep) frame.ready = frame.look = false;
-      if (event === "ready") this.#isSuspended = false;
       if (height) frame.style.height = `${height + 2}px`;
       Object.assign(this.#state, data);
       const ask = this.#asks.get(id);
@@ -312,33 +303,27 @@
       if (!frame?.heard) return;
       const look = this.#asked();
       const now = JSON.stringify(look);
-      const isIdle = this.#load() === "visible" && !this.#isLive() && !this.#isNear && !this.#asks.size && !this.#state.playing;
+      const isIdle = this.#load() === "visible" && !this.#isNear && !this.#asks.size && !this.#state.playing;
       frame.contentWindow?.postMessage({ quorateHost: { isIdle, isReady: frame.ready, look } }, "*");
       // A frame is transparent only if it has the colour scheme of its document.
       if (this.#isFigure()) frame.style.colorScheme = look.theme.replace("auto", "light dark");
       if (!frame.ready) return;
       if (frame.look !== now) this.#post({ do: "look", ...look });
       frame.look = now;
-      // A live run pauses instead of sleeping, because a reload would discard it.
-      const mustSuspend = this.#isLive() && !this.#isNear && this.#state.playing && !this.#asks.size;
-      if (this.#isSuspended ? this.#isNear : mustSuspend) {
-        this.#isSuspended = !this.#isSuspended;
-        this.#post({ do: this.#isSuspended ? "pause" : "play" });
-      }
     }
 
-    play = () => this.#ask("play");
-    pause = () => this.#ask("pause");
-    restart = () => this.#ask("restart");
-    until = (claim) => this.#ask("until", { claim });
-    step = (by) => this.#ask("step", { by });
+    play = () => this.#ask({ do: "play" });
+    pause = () => this.#ask({ do: "pause" });
+    restart = () => this.#ask({ do: "restart" });
+    until = (claim) => this.#ask({ do: "until", claim });
+    step = (by) => this.#ask({ do: "step", by });
 
     get paused() { return !this.#state.playing; }
     get ended() { return !!this.#state.ended; }
     get duration() { return this.#state.duration / 1000; }
     get verdicts() { return this.#state.verdicts ?? []; }
     get currentTime() { return (this.#state.at ?? 0) / 1000; }
-    set currentTime(seconds) { this.#ask("seek", { at: seconds * 1000 }).catch(() => {}); }
+    set currentTime(seconds) { this.#ask({ do: "seek", at: seconds * 1000 }).catch(() => {}); }
     get scenario() { return this.#state.scenario ?? this.#given ?? this.getAttribute("scenario"); }
     set scenario(scenario) {
       this.#given = scenario;
@@ -360,13 +345,14 @@
       upgraded.add(block);
       const run = make("quorate-run");
       QuorateRun.observedAttributes.forEach((name, index) => {
+        const read = (value) => (name === "live" && value === "" ? "1" : value);
         // The first three are not taken from a block: it contains its scenario, and its `lang` may be "quorate".
-        const own = index > 2 ? [found, block].flatMap((element) => [element.dataset[name], element.getAttribute(name)]) : [];
-        const value = [...own, asks[name]].find((value) => value || (value === "" && name === "live"));
-        if (value !== undefined) run.setAttribute(name, value);
+        const own = (element) => read(element.dataset[name]) || read(element.getAttribute(name));
+        const value = (index > 2 && (own(found) || own(block))) || read(asks[name]);
+        if (value) run.setAttribute(name, value);
       });
       run.scenario = (block.querySelector("code, pre") ?? block).textContent;
-      if (block.localName === "div") {
+      if (block.matches("div")) {
         const root = block.attachShadow({ mode: "open" });
         root.adoptedStyleSheets = [sheet];
         root.append(run);
@@ -382,12 +368,16 @@
 
   const look = () => runs.forEach((run) => run.look());
   // Grounds may glide.
-  const follow = () => [0, 500].forEach((wait) => setTimeout(look, wait));
+  const follow = () => {
+    setTimeout(look);
+    setTimeout(look, 500);
+  };
   addEventListener("message", (event) => runs.forEach((run) => run.hear(event)));
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", follow);
   whenRead(() => {
     upgrade();
     new MutationObserver(upgrade).observe(document.body, { childList: true, subtree: true });
-    for (const root of [document.documentElement, document.body]) new MutationObserver(follow).observe(root, { attributes: true });
+    new MutationObserver(follow).observe(document.documentElement, { attributes: true });
+    new MutationObserver(follow).observe(document.body, { attributes: true });
   });
 })();

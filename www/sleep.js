@@ -1,5 +1,5 @@
 // Releases the memory of an embedded run that is far out of view. A wasm instance lives as long as its document, so the
-// frame saves a snapshot, reloads, and shows the snapshot until the run is needed again.
+// frame saves a snapshot, reloads, and shows the snapshot until the run is needed again. A live run is only suspended.
 
 /**
  * What start.js keeps up to date.
@@ -88,6 +88,18 @@ export function watch(frame) {
   };
   for (const name of ["message", "blur", "online"]) addEventListener(name, check);
   check();
+}
+
+/** Tells the wasm to suspend a live run while the frame is out of view. */
+export function suspendOutOfView() {
+  let isInView = true;
+  const report = () => dispatchEvent(new Event(isInView ? "resume" : "suspend"));
+  new IntersectionObserver((entries) => {
+    isInView = entries[entries.length - 1].isIntersecting;
+    report();
+  }).observe(root);
+  // A run that opens or restarts out of view has missed the event.
+  new MutationObserver(() => isInView || setTimeout(report)).observe(app, { childList: true });
 }
 
 /**

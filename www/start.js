@@ -65,9 +65,13 @@ function handOverKeys() {
 if (parent !== window && new URLSearchParams(location.search).get("keys") === "host") handOverKeys();
 
 // embed.js reports whether a frame that loads on sight is idle. Once it is, sleep.js takes over.
+// A live run is suspended instead, because sleeping would discard it.
 const frame = { host: {}, isUsed: false };
 const sleep = () => import("./sleep.js");
-if (parent !== window) {
+const isLive = ![null, "0", "false"].includes(new URLSearchParams(location.hash.slice(1)).get("live"));
+if (parent !== window && isLive) {
+  sleep().then(({ suspendOutOfView }) => suspendOutOfView(), () => {});
+} else if (parent !== window) {
   for (const name of ["click", "keydown", "pointerup"]) addEventListener(name, () => (frame.isUsed = true), true);
   let watching;
   addEventListener("message", ({ source, data }) => {

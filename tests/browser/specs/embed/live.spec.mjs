@@ -1,6 +1,6 @@
 // The attribute `live`: an embedded cluster that keeps running.
 
-import { run, test } from "../../support/article.mjs";
+import { frameOf, run, test } from "../../support/article.mjs";
 import { expect } from "../../support/page.mjs";
 import { dialogOf } from "../../support/steps.mjs";
 
@@ -68,12 +68,23 @@ test("a live run pauses out of view, and resumes unless the page has paused it",
   await scrollTo(page, "#end");
   await expect(run(page)).toHaveJSProperty("paused", true);
   await run(page).evaluate((run) => run.pause());
+  const body = frameOf(page).locator("body");
+  await body.evaluate((body) => addEventListener("resume", () => (body.dataset.resumed = "yes")));
   await scrollTo(page, "quorate-run");
-  await expect(run(page)).toBeInViewport();
-  // The frame handles requests in order, so a request to resume would come before this one.
+  await expect(body).toHaveAttribute("data-resumed", "yes");
   await run(page).evaluate((run) => (run.currentTime = 0));
   await expect(run(page)).toHaveJSProperty("currentTime", 0);
   await expect(run(page)).toHaveJSProperty("paused", true);
+});
+
+test("a live run that opens or restarts out of view waits for the reader", async ({ page, article }) => {
+  await article("<br>".repeat(250) + live('load="now"'));
+  await expect.poll(() => page.evaluate(() => window.heard.ready.length)).toBe(1);
+  await expect(run(page)).toHaveJSProperty("paused", true);
+  await run(page).evaluate((run) => run.restart());
+  await expect(run(page)).toHaveJSProperty("paused", true);
+  await scrollTo(page, "quorate-run");
+  await expect(run(page)).toHaveJSProperty("paused", false);
 });
 
 test("the dialog embeds a live player at the current time, but no live figure", async ({ page }) => {
