@@ -42,6 +42,8 @@ pub mod scenario;
 pub mod script;
 pub mod search;
 pub mod session;
+#[doc(hidden)]
+pub mod status;
 pub mod survive;
 pub mod sweep;
 pub mod task;

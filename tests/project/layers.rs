@@ -52,6 +52,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("figure", &["model", "sim", "verdict", "explain", "scenario", "sweep", "view", "cause"]),
     ("diagnosis", &["model", "sim", "script", "scenario"]),
     ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "diagnosis", "view", "cause"]),
+    ("status", &["model", "sim", "catalogue", "verdict", "explain", "scenario", "view", "cause", "tell"]),
     ("draw", &["model", "sim", "scenario", "rounds", "view", "figure", "tell"]),
     (
         "ask",
@@ -91,11 +92,13 @@ const LAYERS: &[(&str, &[&str])] = &[
             "view",
             "cause",
             "tell",
+            "status",
         ],
     ),
     (
         "page",
         &[
+            "status",
             "cause",
             "rounds",
             "lookup",
@@ -174,6 +177,7 @@ const FLOORS: &[&str] = &[
     "survive",
     "inspector",
     "class",
+    "sandbox",
     "watch",
     "dialogs",
     "figure",

@@ -23,7 +23,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
     all!(
         id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs timers_by_hand clients
-        faults changes interventions claims beside story stagings sweep next handout recording
+        consecutive_values faults changes interventions claims beside story stagings sweep next handout recording
     )
 }
 
@@ -76,6 +76,7 @@ fn samples() -> Vec<Sample> {
         ("logs", json!({"S5": [1, 1]})),
         ("timers", json!("by-hand")),
         ("clients", json!([{"target": "S5"}])),
+        ("consecutive_values", json!(true)),
         ("faults", stop.clone()),
         ("changes", json!([{"at": 200, "weights": [1, 1, 1, 1, 3]}])),
         ("by_hand", json!([{"propose": "S5", "write": {"value": "a"}, "at": 100}])),

@@ -26,6 +26,7 @@ mod ranges;
 mod recordings;
 mod refusals;
 mod rounds;
+mod sandbox;
 mod schema;
 mod second_opinions;
 mod sequence;

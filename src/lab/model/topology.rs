@@ -70,6 +70,9 @@ pub struct Topology {
     /// The faults that are neither plain nor clean stops, each by its node and its start.
     #[doc(hidden)]
     pub other_manners: Vec<(NodeId, Time, Manner)>,
+    /// Whether clients leave no values between their own for manual requests.
+    #[doc(hidden)]
+    pub consecutive_values: bool,
 }
 
 /// The parts of a [`Topology`] that a protocol acts on. Sites, latencies, clean stops and lies are the simulator's.

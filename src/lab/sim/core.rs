@@ -84,7 +84,7 @@ impl Core {
     pub(super) fn new(plan: Arc<Plan>, spec: &Spec, retries: bool) -> Self {
         let nodes = plan.rule.nodes();
         let clock = |node: usize| plan.clocks.get(node).copied().unwrap_or_default();
-        let writers = plan.clients.len() as u32 + 1;
+        let writers = plan.clients.len() as u32 + u32::from(!plan.rule.topology().consecutive_values);
         // One client is added to those planned, for requests made by hand.
         let visitor = ClientPlan { limit: Some(0), ..ClientPlan::default() };
         let plans = plan.clients.iter().cloned().chain([visitor]).enumerate();

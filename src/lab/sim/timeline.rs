@@ -78,6 +78,10 @@ pub trait Cluster {
     fn computed(&self) -> Time;
     /// The time at which the run ends.
     fn end(&self) -> Time;
+    /// Moves the end of an unfinished run to a time that it has not passed yet. Such a run stays unfinished, so the checks of
+    /// the end and the recovery check never take place.
+    #[doc(hidden)]
+    fn extend(&mut self, _end: Time) {}
     /// The trace, as far as the run is computed.
     fn trace(&self) -> &Trace;
     /// The requests of clients and their answers, as far as the run is computed.
@@ -235,6 +239,8 @@ pub struct Timeline<P: Protocol> {
     recorder: Recorder,
     trace: Trace,
     end: Time,
+    /// Whether the end can still move.
+    is_open: bool,
     checkpoints: Vec<World<P>>,
     /// The approximate size of each checkpoint in bytes.
     weights: Vec<usize>,
@@ -289,6 +295,7 @@ impl<P: Protocol> Timeline<P> {
             recorder,
             trace: Trace::default(),
             end,
+            is_open: false,
             spacing: FIRST_SPACING,
             at: Time(0),
             gathering: RefCell::new(None),
@@ -403,8 +410,10 @@ impl<P: Protocol> Cluster for Timeline<P> {
             }
             let before = self.trace().records().len();
             if !self.head.step(self.end, Some(&mut self.recorder)) {
-                self.recorder.end(&self.head, self.end);
-                self.memo.get_or_insert_default();
+                if !self.is_open {
+                    self.recorder.end(&self.head, self.end);
+                    self.memo.get_or_insert_default();
+                }
                 return Progress::Done;
             }
             work += P::STEP_COST + (self.trace().records().len() - before) as u32;
@@ -429,6 +438,11 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn end(&self) -> Time {
         self.end
+    }
+
+    fn extend(&mut self, end: Time) {
+        debug_assert!(self.memo.is_none() && self.head.now() <= end);
+        (self.end, self.is_open) = (end, true);
     }
 
     fn trace(&self) -> &Trace {

@@ -2,7 +2,7 @@
 
 use super::properties::{Close, MeanAtRisk, MeanMoved, MeanPreserved};
 use super::{Average, Graph, Scheme, Set, chosen};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::check::Goals;
 use crate::model::{Arg, Figure, Mass, Protocol, Setup, Span};
 use crate::sim::{Cluster, Detail, Kind, Sieve};
@@ -66,6 +66,7 @@ impl Listed for Average {
         ],
         keywords: "gossip push-sum sensors multi-agent 多智能体",
         deciding: Some("shares"),
+        sandbox: Sandbox::asymmetric(&[9, 1, 4, 6, 2], 2),
         ..Details::of::<Self>()
     };
 }

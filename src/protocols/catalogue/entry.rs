@@ -2,7 +2,7 @@
 //!
 //! Problem: the details of all protocols are most of what the page would load, and a first visit needs
 //! those of one. Idea: the list holds names. Built with the feature `parts`, only the first protocol has its
-//! details from the start, with the first of its scenarios; everything else lies in parts of the page that are
+//! details from the start, without its scenarios; everything else lies in parts of the page that are
 //! fetched later. There [`Separate::fill`] hands in one protocol, and [`fill`] all of them. Everywhere else all is there, and
 //! these functions change nothing.
 
@@ -234,10 +234,10 @@ macro_rules! entries {
         const ALL: &[Runnable] =
             &[Runnable::of::<$crate::$first::$first_type>(), $(Runnable::of::<$crate::$folder::$type>()),*];
 
-        /// The first protocol, with its first scenario only, and without the checks of liveness.
+        /// The first protocol, without its scenarios and the checks of liveness.
         const FIRST: Runnable = Runnable {
             details: &Details {
-                scenarios: &[ALL[0].details.scenarios[0]],
+                scenarios: &[],
                 goals: |_| Goals::default(),
                 ..*ALL[0].details
             },

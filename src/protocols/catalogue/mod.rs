@@ -6,6 +6,7 @@ crate::model::translations!(crate::catalogue);
 mod assumptions;
 mod entry;
 mod problems;
+mod sandbox;
 mod systems;
 
 pub use assumptions::{Assumption, Wait};
@@ -13,6 +14,8 @@ pub use assumptions::{Assumption, Wait};
 pub use entry::fill_checks;
 pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
 pub use problems::{PROBLEMS, Problem};
+#[doc(hidden)]
+pub use sandbox::Sandbox;
 pub use systems::NEAREST;
 
 use crate::check::linear::Model;
@@ -86,6 +89,9 @@ pub struct Details {
     /// The ids of further settings that stand beside that one.
     #[doc(hidden)]
     pub also_deciding: &'static [&'static str],
+    /// The cluster with which its sandbox begins.
+    #[doc(hidden)]
+    pub sandbox: Sandbox,
     /// Its scenarios: name and document. The first is the default.
     pub scenarios: &'static [(&'static str, &'static str)],
 }
@@ -131,6 +137,7 @@ impl Details {
             keywords: "",
             deciding: None,
             also_deciding: &[],
+            sandbox: Sandbox::symmetric(&[1; 5]),
             scenarios: &[],
         }
     }

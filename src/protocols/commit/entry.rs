@@ -1,7 +1,7 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
 use super::{ACCEPT, ALL, Config, DOUBT, PREPARE, PaxosCommit, RETRY, ThreePhase, TwoPhase, config};
-use crate::catalogue::{About, Assumption, Details, Listed, Problem, Unpromised, Wait, scenarios};
+use crate::catalogue::{About, Assumption, Details, Listed, Problem, Sandbox, Unpromised, Wait, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     AllPrepared, Answered, Answers, COMMIT_AGREEMENT, CommitAgreement, Goals, Ground, KnownToAll,
@@ -61,6 +61,7 @@ impl Listed for TwoPhase {
             "decides-before-log",
         ],
         keywords: "2PC XA distributed transaction 分布式事务 两阶段提交",
+        sandbox: Sandbox::asymmetric(&[1; 3], 3),
         ..Details::of::<Self>()
     };
 }
@@ -129,6 +130,7 @@ impl Listed for ThreePhase {
             "two-coordinators",
         ],
         keywords: "3PC distributed transaction 分布式事务 三阶段提交",
+        sandbox: Sandbox::asymmetric(&[1; 3], 3),
         ..Details::of::<Self>()
     };
 }
@@ -178,6 +180,7 @@ impl Listed for PaxosCommit {
             "decides-before-log",
         ],
         keywords: "Gray Lamport distributed transaction 分布式事务",
+        sandbox: Sandbox::asymmetric(&[1, 1, 1, 0, 0], 3),
         ..Details::of::<Self>()
     };
 }

@@ -2,7 +2,7 @@
 
 use super::properties::{Overtaken, TokensRise};
 use super::{LockService, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, Answered, Answers, ElectionSafety, Goals, Ground, Leads, LeaseExclusion, LockForEach,
@@ -91,6 +91,7 @@ impl Listed for LockService {
             "no-margin",
         ],
         keywords: "Chubby ZooKeeper etcd distributed lock fencing token 分布式锁",
+        sandbox: Sandbox::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
         ..Details::of::<Self>()
     };
 }

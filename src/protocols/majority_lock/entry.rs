@@ -1,7 +1,7 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
 use super::{ACQUIRE, MajorityLock, Set};
-use crate::catalogue::{About, Assumption, Details, Listed, Problem, Unpromised, Wait, scenarios};
+use crate::catalogue::{About, Assumption, Details, Listed, Problem, Sandbox, Unpromised, Wait, scenarios};
 use crate::check::{
     Answered, Answers, Goals, Ground, LeaseExclusion, LockForEach, LockGranted, MUTUAL_EXCLUSION,
     MutualExclusion, NoLateWrites, Point,
@@ -89,6 +89,7 @@ impl Listed for MajorityLock {
             "no-margin",
         ],
         keywords: "Redlock Redis distributed lock 分布式锁",
+        sandbox: Sandbox::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
         ..Details::of::<Self>()
     };
 }

@@ -1,13 +1,13 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
 use super::{ACCEPT, PREPARE, Paxos, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     AGREEMENT, Agreement, Answered, Answers, ChosenStable, Contended, Decides, Goals, Ground, KnownToAll,
     P2c, Point, Spreads, Validity,
 };
-use crate::model::{NodeSet, Protocol, Span};
+use crate::model::{NodeSet, Protocol, SettingValue, Span};
 
 impl Listed for Paxos {
     const DETAILS: Details = Details {
@@ -88,6 +88,8 @@ impl Listed for Paxos {
             "answers-latecomers",
         ],
         keywords: "Synod single-decree Lamport",
+        sandbox: Sandbox::asymmetric(&[0, 0, 1, 1, 1], 3)
+            .with(const { &[("proposers", SettingValue::Number(2))] }),
         ..Details::of::<Self>()
     };
 }

@@ -2,7 +2,7 @@
 
 use super::view_change::DOUBLINGS_MAX;
 use super::{COMMIT, PREPARE, Pbft, SPEC, Set, VIEW_CHANGE};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Answered, Answers, Blameless, Goals, Ground, LeaderReplaced, NoFork, Point, Spreads, Validity,
@@ -77,6 +77,7 @@ impl Listed for Pbft {
             "trusts-one-reply",
         ],
         keywords: "Byzantine BFT generals liar 拜占庭 将军",
+        sandbox: Sandbox::symmetric(&[1; 4]),
         ..Details::of::<Self>()
     };
 }

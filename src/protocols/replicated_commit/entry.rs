@@ -4,7 +4,7 @@ use super::mvcc::Options;
 use super::properties::OfGroups;
 use super::properties::snapshots::{ConsistentSnapshot, EXTERNAL, ExternalConsistency};
 use super::{ReplicatedCommit, Set, Versioned};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     AllPrepared, Answered, Answers, CommitAgreement, ElectionSafety, Goals, Ground, KnownToAll, LINEARIZABLE,
@@ -96,6 +96,7 @@ impl Listed for ReplicatedCommit {
             "no-commit-wait",
         ],
         keywords: "Spanner CockroachDB TiDB 2PC shards distributed transaction MVCC snapshot TrueTime 分布式事务 分片 多版本 快照读",
+        sandbox: Sandbox::asymmetric(&[1; 6], 2),
         ..Details::of::<Self>()
     };
 }

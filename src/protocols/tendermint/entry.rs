@@ -2,7 +2,7 @@
 
 use super::properties::Certified;
 use super::{PRECOMMIT, PREVOTE, SPEC, Set, Tendermint};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::check::linear::Model;
 use crate::check::{Answered, Answers, Blameless, Goals, Ground, NoFork, Point, Spreads, Validity};
 use crate::model::{NodeSet, Span};
@@ -82,6 +82,7 @@ impl Listed for Tendermint {
             "forgets-vote",
         ],
         keywords: "Byzantine BFT CometBFT Cosmos blockchain proof of stake liar 拜占庭 区块链 权益证明",
+        sandbox: Sandbox::symmetric(&[1; 4]),
         ..Details::of::<Self>()
     };
 }

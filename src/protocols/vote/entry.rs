@@ -1,11 +1,11 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 
 use super::properties::{Backed, CARRIED, Doubt, REJECTED};
 use super::{DECIDE, Set, Vote};
 use crate::check::{AGREEMENT, Agreement, Answered, Answers, Goals, Ground, KnownToAll, Validity};
-use crate::model::{Protocol, Span};
+use crate::model::{Protocol, SettingValue, Span};
 
 impl Listed for Vote {
     const DETAILS: Details = Details {
@@ -60,6 +60,7 @@ impl Listed for Vote {
             "counts-twice",
         ],
         keywords: "weighted voting Gifford 加权投票",
+        sandbox: Sandbox::symmetric(&[1; 5]).with(const { &[("no_voters", SettingValue::Number(1))] }),
         ..Details::of::<Self>()
     };
 }

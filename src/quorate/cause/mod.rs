@@ -13,6 +13,7 @@
 //! | what the quorum rules tolerate; averaging and leases, which have no votes | `rules`; `averaging`, `lock` |
 //! | the round or message in which two runs part; the step | `parting`; `steps` |
 //! | the explanation of an edit; of a fault or setting that acts indirectly; of an edit without an effect | `edit`, `gain`; `effect`, `setting`; `harmless` |
+//! | the round that shows what a live run lacks | `live` |
 //! | reruns with other seeds, and without each edit | `inquiry` |
 
 crate::model::translations!(crate::cause);
@@ -25,6 +26,7 @@ mod effect;
 mod gain;
 mod harmless;
 mod inquiry;
+mod live;
 mod lock;
 mod loss;
 mod outage;
@@ -39,6 +41,7 @@ mod votes;
 
 pub use bar::{DecidingRound, Share, VotesBar};
 pub(crate) use inquiry::{Edit, inquire};
+pub(crate) use live::first_failed_round;
 
 use crate::explain::{self, Period};
 use crate::model::{Lang, Time};

@@ -110,7 +110,7 @@ impl Scenario {
     }
 
     /// Replaces the faults of the fork, if there is one, and their manners.
-    pub(super) fn set_fork_faults(&mut self, entries: Vec<FaultEntry>) {
+    pub(crate) fn set_fork_faults(&mut self, entries: Vec<FaultEntry>) {
         let [own, _] = self.manners();
         let mut of_fork = Manners::default();
         if let Some(fork) = self.beside.as_mut().and_then(|beside| beside.fork.as_mut()) {

@@ -1,4 +1,4 @@
-//! The gallery: the scenarios that come with each protocol. Exercises are not in it, but are found by name too.
+//! The gallery: the scenarios that come with each protocol. Exercises and sandboxes are not in it, but are read by name too.
 
 use super::format::document::SCRIPT_READERS;
 use super::{Scenario, exercises, from_json};
@@ -31,7 +31,7 @@ pub(super) fn documents() -> impl Iterator<Item = (&'static str, &'static str)> 
 #[must_use]
 pub fn read(id: &str) -> Option<Scenario> {
     let Some((_, text)) = documents().find(|(known, _)| *known == id) else {
-        return (SCRIPT_READERS.get()?.exercise)(id);
+        return super::sandbox::named(id).or_else(|| (SCRIPT_READERS.get()?.exercise)(id));
     };
     from_json(text).ok()
 }

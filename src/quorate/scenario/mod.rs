@@ -27,6 +27,7 @@ mod paths;
 mod picture;
 mod published;
 mod recording;
+mod sandbox;
 mod saved;
 mod script;
 mod series;
@@ -68,7 +69,7 @@ pub use format::json::too_large;
 pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
 pub(crate) use format::link::{field as link_field, fragment_of, moment as link_moment, packed, unpacked};
 #[doc(hidden)]
-pub use format::link::{names_original, of_original, original_in, protocols_in};
+pub use format::link::{is_live_link, names_original, of_original, original_in, protocols_in};
 pub(crate) use format::names::fitted_names;
 pub use format::quorums::Quorums;
 pub(crate) use format::reader::{Fields, Place, clipped, excerpt};
@@ -185,6 +186,9 @@ pub struct Scenario {
     pub timers_by_hand: bool,
     /// The clients and the requests that they send.
     pub clients: Vec<ClientPlan>,
+    /// Whether clients leave no values between their own for manual requests, so that one client writes a, b, c.
+    #[doc(hidden)]
+    pub consecutive_values: bool,
     /// The faults, enabled or not.
     pub faults: Vec<Planned>,
     /// Changes of weights and thresholds during the run.
@@ -247,6 +251,7 @@ impl Scenario {
             logs: Vec::new(),
             timers_by_hand: false,
             clients: vec![ClientPlan::default()],
+            consecutive_values: false,
             faults: Vec::new(),
             changes: Vec::new(),
             interventions: Vec::new(),

@@ -34,6 +34,7 @@ impl Scenario {
         manners.others.retain(|(.., manner)| *manner != Manner::Agent || self.entry.has_agent);
         topology.set_manners(manners);
         topology.lies.clone_from(&self.lies);
+        topology.consecutive_values = self.consecutive_values;
         topology.leader = self.leader.filter(|_| heeds.leader);
         if heeds.priorities {
             topology.priorities.clone_from(&self.priorities);
@@ -53,7 +54,9 @@ impl Scenario {
 
     /// Whether any node has a site, a duty or a twin, or any fault a manner.
     pub(crate) fn has_topology(&self) -> bool {
-        *self.rule().topology() != Topology::default() || !self.twins.is_empty()
+        let mut plain = Topology::default();
+        plain.consecutive_values = self.consecutive_values;
+        *self.rule().topology() != plain || !self.twins.is_empty()
     }
 
     /// Whether the scenario is a model of the same cluster as another: it differs at most in what happens to it.

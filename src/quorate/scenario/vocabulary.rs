@@ -99,8 +99,9 @@ impl Scenario {
 
     /// Each value that has a name. Clients take turns in the sequence of values, as in `sim::Client::issue`.
     pub(super) fn named_values(&self) -> Vec<(Value, &str)> {
-        let (writers, mut named) = (self.clients.len() as u32 + 1, Vec::new());
-        for (client, names) in (0..writers - 1).zip(&self.vocabulary.clients) {
+        let (clients, mut named) = (self.clients.len() as u32, Vec::new());
+        let writers = clients + u32::from(!self.consecutive_values);
+        for (client, names) in (0..clients).zip(&self.vocabulary.clients) {
             for (request, name) in (0..).zip(&names.values) {
                 named.push((Value(request * writers + client), name.as_str()));
             }

@@ -72,6 +72,16 @@ impl Session {
         if partitions.is_empty() { cuts() } else { partitions }
     }
 
+    /// The edits that end all present faults of the network.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn repairing_network(&self) -> Vec<Edit> {
+        self.ending(|kind| {
+            (!matches!(kind, FaultKind::Crash { .. } | FaultKind::Pause { .. } | FaultKind::Jump { .. }))
+                .then(Vec::new)
+        })
+    }
+
     /// The edits that split these nodes from the others from now on, in place of any present partition.
     #[must_use]
     pub fn splitting(&self, side: NodeSet) -> Vec<Edit> {

@@ -1,6 +1,7 @@
 //! Changes of the scenario, undo and redo.
 
 use super::edit::Now;
+use super::live::Live;
 use super::narrator::Lesson;
 use super::{Edit, Lab, Selection, Session, Side, fork};
 use crate::model::{COPIES, Time};
@@ -22,6 +23,8 @@ pub(super) struct State {
     pub(super) tried: Option<(usize, Rc<Scenario>)>,
     /// The side of a fork that this entry would change; `None`: both, or there is no fork.
     pub(super) side: Option<Side>,
+    /// The position of the playhead, if the session was live.
+    pub(super) live_at: Option<Time>,
 }
 
 /// What a change of the scenario touches, which decides what else happens in the session.
@@ -57,7 +60,11 @@ impl Session {
     pub(super) fn edit(&mut self, edit: &Edit, gesture: Option<u32>) {
         let focus = self.focus;
         let copies = if let Edit::Quorums(None) = edit { self.copies_with_votes() } else { None };
-        let is_made = self.edit_by(Scope::of(edit), gesture, |before, now| {
+        let is_past =
+            |name| self.is_live() && self.frame().flights.iter().all(|flight| flight.name() != name);
+        let scope =
+            if matches!(edit, Edit::Touch(name, _) if is_past(*name)) { Scope::Run } else { Scope::of(edit) };
+        let is_made = self.edit_by(scope, gesture, |before, now| {
             let scenario = edit.made(before, focus, now)?;
             copies.and_then(|copies| copies.made(&scenario, focus, now)).or(Some(scenario))
         });
@@ -86,11 +93,12 @@ impl Session {
             // An edit of words is meant for the lesson, not for the reader's attempt at a goal.
             self.leave_goal();
         }
+        self.update_duration();
         // An edit of words does not change the run, so messages keep their numbers.
         let named = if scope == Scope::Words { None } else { self.with_names() };
-        let before = named.as_ref().unwrap_or(&self.scenario);
+        let before = named.map_or_else(|| Rc::clone(self.scenario()), Rc::new);
         let now = Now { at: self.present(), flights: &self.frame().flights };
-        let Some(mut scenario) = make(before, &now) else { return false };
+        let Some(mut scenario) = make(&before, &now) else { return false };
         if scope == Scope::Now {
             // The playhead moves on so that the effect is visible.
             self.playback.wanted = now.at;
@@ -115,6 +123,7 @@ impl Session {
             && self.task.is_none()
             && scope != Scope::Words
             && scenario.story.len() < self.scenario.story.len();
+        let scenario = self.live_edit(scope, scenario);
         let scenario = if self.is_written {
             scenario.named_after(&self.opened)
         } else {
@@ -165,7 +174,7 @@ impl Session {
         if first.is_none() && second.is_none() {
             return None;
         }
-        let mut scenario = (*self.scenario).clone();
+        let mut scenario = Scenario::clone(self.scenario());
         if let Some(first) = first {
             scenario.interventions = first.interventions;
         }
@@ -223,7 +232,7 @@ impl Session {
     }
 
     /// Puts the present scenario on the undo list and clears the redo list.
-    fn remember(&mut self) {
+    pub(super) fn remember(&mut self) {
         self.redo.clear();
         self.undo.push(self.state());
         if self.undo.len() > UNDO_MAX {
@@ -237,12 +246,13 @@ impl Session {
             opened: Rc::clone(&self.opened),
             tried: None,
             side: None,
+            live_at: self.is_live().then_some(self.playback.wanted),
         }
     }
 
     pub(super) fn turn_back(&mut self, back: bool) {
         let next = if back { self.take_undoable() } else { self.redo.pop() };
-        let Some(State { scenario, opened, tried, side }) = next else { return };
+        let Some(State { scenario, opened, tried, side, live_at }) = next else { return };
         let now = State { side, ..self.state() };
         if back { &mut self.redo } else { &mut self.undo }.push(now);
         self.gesture = None;
@@ -257,12 +267,20 @@ impl Session {
             // The scenario that comes back is not an attempt at the goal.
             self.task = None;
         }
+        if self.what_changed().is_none() {
+            self.live.iter_mut().for_each(|live| live.baseline = None);
+        }
         self.expect_edit(self.left_at.is_some() && self.headline_moment() == Some(self.playback.wanted));
         if Rc::ptr_eq(&opened, &self.opened) {
+            // Undoing a fresh start returns to the actions that were dropped.
+            self.playback.wanted = self
+                .playback
+                .wanted
+                .max(live_at.filter(|_| self.what_changed().is_none()).unwrap_or_default());
             self.return_if_opened(&scenario);
             self.show(scenario);
         } else {
-            self.take((scenario, opened), self.playback.wanted);
+            self.take((scenario, opened), live_at.unwrap_or(self.playback.wanted), live_at.is_some());
         }
         if let Some((beat, tried)) = tried {
             self.record(beat);
@@ -279,7 +297,11 @@ impl Session {
     }
 
     /// Replaces the scenario by another one. The old run is not shown any longer.
-    fn take(&mut self, (scenario, opened): (Rc<Scenario>, Rc<Scenario>), at: Time) {
+    fn take(&mut self, (scenario, opened): (Rc<Scenario>, Rc<Scenario>), at: Time, is_live: bool) {
+        if is_live != self.is_live() {
+            self.playback.speed = super::Speed::Auto;
+        }
+        self.live = is_live.then(|| Live::new(&scenario, at));
         self.playback.playing = false;
         self.selection = Selection::Nothing;
         self.focus = Side::First;
@@ -293,6 +315,10 @@ impl Session {
     /// Performs [`Action::Open`](super::Action::Open), without the code of the other actions.
     #[doc(hidden)]
     pub fn open(&mut self, scenario: Scenario, at: Option<Time>) {
+        self.open_as(scenario, at, false);
+    }
+
+    pub(super) fn open_as(&mut self, scenario: Scenario, at: Option<Time>, is_live: bool) {
         let tried = self.recorded().map(|beat| (beat, Rc::clone(&self.scenario)));
         self.stop_recording();
         self.remember();
@@ -302,6 +328,6 @@ impl Session {
         self.gesture = None;
         let at = at.unwrap_or(scenario.start);
         let scenario = Rc::new(scenario);
-        self.take((Rc::clone(&scenario), scenario), at);
+        self.take((Rc::clone(&scenario), scenario), at, is_live);
     }
 }

@@ -8,7 +8,7 @@ use crate::sim::{Moment, Progress};
 use crate::tell::here;
 
 /// The most slices that are computed at once after a change, enough for most runs.
-const FIRST_SLICES: u32 = 256;
+pub(super) const FIRST_SLICES: u32 = 256;
 
 /// The time for computing runs during an action, in ms. Events differ a hundredfold in cost, so a count is not enough.
 const AT_ONCE_MS: f64 = 24.0;
@@ -35,7 +35,14 @@ impl Starting {
     /// Begins what [`Session::new`] does. The session uses the clock to keep its actions short.
     #[must_use]
     pub fn new(scenario: Scenario, at: Option<Time>, clock: Clock) -> Self {
-        Self { session: Session::blank(scenario, at, clock), slices: 0 }
+        Self { session: Session::blank(scenario, at, clock, false), slices: 0 }
+    }
+
+    /// The same for a session whose run grows with the playhead.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn live(scenario: Scenario, at: Option<Time>, clock: Clock) -> Self {
+        Self { session: Session::blank(scenario.into_live(), at, clock, true), slices: 0 }
     }
 
     /// Computes one of the first slices, and returns whether there was one left.
@@ -142,23 +149,27 @@ impl Session {
     /// there at once. During a long one the old run stays on show, if `may_stay` and it has the same protocol
     /// and size. A run that did not change is kept.
     pub(super) fn recompute(&mut self, may_stay: bool) {
-        let (first, second) = parts(&self.scenario);
+        let horizon = self.live.as_mut().and_then(|live| {
+            live.restart(&self.scenario, self.playback.wanted);
+            live.horizon()
+        });
+        let (first, second) = parts(self.scenario());
         // The explanation was about the previous run.
         (self.why, self.question) = (None, None);
         self.later.clear();
         let mut shown = false;
-        if !(may_stay && self.first.keeps(&first)) {
-            shown |= self.first.take(first, may_stay);
+        if !(may_stay && self.first.keeps(&first, horizon)) {
+            shown |= self.first.take(first, horizon, may_stay);
         }
         match (second, &mut self.second) {
             (None, second) => *second = None,
             (Some(scenario), second @ None) => {
-                *second = Some(Lab::new(scenario));
+                *second = Some(Lab::new(scenario, horizon));
                 shown = true;
             }
             (Some(scenario), Some(lab)) => {
-                if !(may_stay && lab.keeps(&scenario)) {
-                    shown |= lab.take(scenario, may_stay);
+                if !(may_stay && lab.keeps(&scenario, horizon)) {
+                    shown |= lab.take(scenario, horizon, may_stay);
                 }
             }
         }

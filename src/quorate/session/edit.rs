@@ -534,6 +534,16 @@ fn fresh_value(scenario: &Scenario) -> Value {
         })
         .collect();
     let clients = scenario.clients.len() as u32;
+    if scenario.consecutive_values {
+        // It follows the clients' values if these end, and otherwise begins at “zaa”, which they do not reach in a sandbox.
+        let requests = scenario.clients.iter().try_fold(0, |most: u32, client| Some(most.max(client.limit?)));
+        let first = requests
+            .and_then(|requests| requests.checked_mul(clients))
+            .map(Value)
+            .or(Value::parse("zaa"))
+            .unwrap_or_default();
+        return (first.0..=u32::MAX).map(Value).find(|value| !used.contains(value)).unwrap_or_default();
+    }
     let values = (0..26).rev().chain(26..=u32::MAX).filter(|value| value % (clients + 1) == clients);
     let mut free = values.map(Value).filter(|value| !used.contains(value));
     free.next().unwrap_or_default()

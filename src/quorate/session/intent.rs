@@ -57,6 +57,9 @@ pub enum Intent {
     /// Goes to the last step of the story as soon as the run is computed, even past unanswered questions.
     #[doc(hidden)]
     TellLast,
+    /// Opens or changes the sandbox.
+    #[doc(hidden)]
+    Live(super::LiveIntent),
 }
 
 impl Session {
@@ -96,6 +99,7 @@ impl Session {
             }
             Intent::Set { parameter, value, gesture } => self.set(parameter, value, gesture),
             Intent::TellLast => self.when_computed(Self::tell_last),
+            Intent::Live(intent) => self.perform_live(intent),
             Intent::Unpin => self.unpin(),
             Intent::Revert(edit) => self.revert(edit)?,
         }

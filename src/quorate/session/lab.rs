@@ -29,6 +29,13 @@ pub struct Lab {
     pub(super) coming: Option<Box<dyn Cluster>>,
     pub(super) frame: Frame,
     layout: Rc<Layout>,
+    /// Whether its latest run can be extended.
+    is_growing: bool,
+}
+
+/// The run of a scenario. With a horizon, it is a growing run that reaches that far.
+fn start(scenario: &Scenario, horizon: Option<Time>) -> Box<dyn Cluster> {
+    horizon.map_or_else(|| scenario.run(), |until| scenario.growing_run(until))
 }
 
 /// The result of computing a slice.
@@ -45,9 +52,10 @@ pub(super) enum Computed {
 }
 
 impl Lab {
-    pub(super) fn new(scenario: Rc<Scenario>) -> Self {
+    pub(super) fn new(scenario: Rc<Scenario>, horizon: Option<Time>) -> Self {
         let mut lab = Self {
-            run: scenario.run(),
+            run: start(&scenario, horizon),
+            is_growing: horizon.is_some(),
             layout: Rc::new(scenario.layout()),
             scenario,
             progress: Progress::Running,
@@ -133,8 +141,10 @@ impl Lab {
 
     /// Whether `scenario` has the same run as the present one and differs only in words. If so, the lab takes
     /// it over.
-    pub(super) fn keeps(&mut self, scenario: &Rc<Scenario>) -> bool {
-        let same = self.scenario == *scenario || self.scenario.unsaid() == scenario.unsaid();
+    pub(super) fn keeps(&mut self, scenario: &Rc<Scenario>, horizon: Option<Time>) -> bool {
+        let same = !self.is_growing
+            && horizon.is_none()
+            && (self.scenario == *scenario || self.scenario.unsaid() == scenario.unsaid());
         if same {
             self.scenario = Rc::clone(scenario);
         }
@@ -144,8 +154,9 @@ impl Lab {
     /// Replaces the scenario. Its run is shown at once; but if `may_stay` and the old run has the same
     /// protocol and size, the old one stays on show until the new one is complete. Returns whether the new
     /// run is on show.
-    pub(super) fn take(&mut self, scenario: Rc<Scenario>, may_stay: bool) -> bool {
-        let run = scenario.run();
+    pub(super) fn take(&mut self, scenario: Rc<Scenario>, horizon: Option<Time>, may_stay: bool) -> bool {
+        let run = start(&scenario, horizon);
+        self.is_growing = horizon.is_some();
         let alike = run.spec().id == self.run.spec().id && run.rule().nodes() == self.run.rule().nodes();
         self.layout = Rc::new(scenario.layout());
         self.scenario = scenario;
@@ -156,6 +167,17 @@ impl Lab {
         (self.run, self.coming) = (run, None);
         self.progress = Progress::Running;
         self.look();
+        true
+    }
+
+    /// Extends a growing run to `horizon`, unless it reaches beyond `at`. Returns whether it did.
+    pub(super) fn grow(&mut self, at: Time, horizon: Time) -> bool {
+        let run = self.coming.as_mut().unwrap_or(&mut self.run);
+        if run.end() > at {
+            return false;
+        }
+        run.extend(horizon);
+        self.progress = Progress::Running;
         true
     }
 

@@ -22,6 +22,7 @@ mod fitting;
 mod fork;
 mod intent;
 mod lab;
+mod live;
 mod moments;
 mod moves;
 mod narrator;
@@ -45,6 +46,8 @@ pub use edit::{Edit, Touch};
 pub use fitting::fill;
 pub use intent::Intent;
 pub use lab::{Lab, Side};
+#[doc(hidden)]
+pub use live::LiveIntent;
 pub use narrator::{Answer, Telling, Trial};
 #[doc(hidden)]
 pub use original::WhatChanged;
@@ -57,6 +60,7 @@ use crate::scenario::{Goal, Scenario, is_short};
 use crate::sim::{Cluster, Frame, Moment, Progress};
 use crate::tell::{Topic, Why};
 use changes::State;
+use live::Live;
 use narrator::{Lesson, Narrator};
 use std::rc::Rc;
 
@@ -94,6 +98,7 @@ pub struct Session {
     gesture: Option<u32>,
     first: Lab,
     second: Option<Lab>,
+    live: Option<Live>,
     /// Limits how much of a run an action computes. It never decides what is shown in the end.
     clock: Clock,
     focus: Side,
@@ -140,16 +145,19 @@ impl Session {
     }
 
     /// A session in which nothing is computed or told yet.
-    fn blank(scenario: Scenario, at: Option<Time>, clock: Clock) -> Self {
+    fn blank(scenario: Scenario, at: Option<Time>, clock: Clock, is_live: bool) -> Self {
         let scenario = Rc::new(scenario);
+        let live = is_live.then(|| Live::new(&scenario, at.unwrap_or(scenario.start)));
+        let horizon = live.as_ref().and_then(Live::horizon);
         let (first, second) = parts(&scenario);
         let mut session = Self {
             opened: Rc::clone(&scenario),
             undo: Vec::new(),
             redo: Vec::new(),
             gesture: None,
-            first: Lab::new(first),
-            second: second.map(Lab::new),
+            first: Lab::new(first, horizon),
+            second: second.map(|second| Lab::new(second, horizon)),
+            live,
             clock,
             focus: Side::First,
             playback: Playback::default(),
@@ -180,7 +188,7 @@ impl Session {
     /// The scenario with all changes.
     #[must_use]
     pub fn scenario(&self) -> &Rc<Scenario> {
-        &self.scenario
+        self.live.as_ref().map_or(&self.scenario, |live| &live.played)
     }
 
     /// The scenario as it was opened.
@@ -429,9 +437,10 @@ impl Session {
             self.comparisons.is_narrated = self.playback.playing || !matches!(action, Action::Seek(_));
         }
         match action {
-            Action::Toggle if self.playback.playing => self.playback.playing = false,
+            Action::Toggle if self.playback.playing => self.set_playing(false),
             Action::Toggle | Action::Play => self.play(),
-            Action::Pause => self.playback.playing = false,
+            Action::Pause => self.set_playing(false),
+            Action::Tell(by) if self.is_live() => self.step(by),
             Action::Step(by) => {
                 self.step(by);
                 self.land();
@@ -441,10 +450,11 @@ impl Session {
                 self.land();
             }
             Action::Seek(at) => {
-                self.seek(at);
+                self.seek(if self.is_live() { at.min(self.end()) } else { at });
                 self.land();
             }
             Action::SeekPast(at) => {
+                self.grow_past(self.within(at));
                 self.seek(at);
                 self.arrive();
             }
@@ -519,6 +529,7 @@ impl Session {
         self.compute(&mut || !has_computed && in_time());
         if self.playback.playing && !replays && !self.is_awaited() {
             match (self.playback.proof, self.playback.speed) {
+                _ if self.is_live() => self.play_live(wall_ms),
                 (Some(proof), _) => self.prove(wall_ms, proof),
                 (None, Speed::Auto) => self.tell_on(wall_ms),
                 (None, Speed::Ratio(ratio)) => {
@@ -528,6 +539,10 @@ impl Session {
                 }
             }
         }
+        if !self.playback.playing {
+            self.update_duration();
+        }
+        self.update_status();
         std::mem::take(&mut self.changed)
     }
 

@@ -3,6 +3,7 @@
 use super::lab::time_of;
 use super::{Changed, Session, Side, Speed};
 use crate::model::{Notice, Time};
+use crate::scenario::DURATION_MAX;
 use crate::sim::{Moment, Progress};
 
 /// The most events that one action can step over.
@@ -19,7 +20,10 @@ pub(super) struct Heading {
 impl Session {
     pub(super) fn play(&mut self) {
         self.playback.proof = None;
-        if self.is_at_end() {
+        if self.is_live() {
+            self.grow_past(self.playback.wanted);
+            self.selection = self.selection.of_scenario();
+        } else if self.is_at_end() {
             self.narrator.forget();
             self.seek(Time(0));
             self.land();
@@ -27,7 +31,7 @@ impl Session {
         if self.playback.speed == Speed::Auto && self.is_asked() {
             return;
         }
-        self.playback.playing = true;
+        self.set_playing(!self.is_full());
         self.changed.moment = true;
     }
 
@@ -53,6 +57,9 @@ impl Session {
         self.heading = (!is_there).then_some(Heading { to, then: None });
         self.playback.at = self.frame().at.0 as f64;
         self.playback.wanted = if is_there { self.frame().at } else { self.within(at) };
+        if let Some(live) = &mut self.live {
+            live.reached = live.reached.max(self.playback.wanted);
+        }
         self.changed.moment = true;
     }
 
@@ -74,7 +81,7 @@ impl Session {
 
     /// Limits a time to the length of the run.
     pub(super) fn within(&self, at: Time) -> Time {
-        at.min(Time(self.scenario.duration.0))
+        at.min(Time(if self.is_live() { DURATION_MAX } else { self.scenario.duration }.0))
     }
 
     /// Whether the run is at its end, with nothing more being computed that could be played.
@@ -102,12 +109,12 @@ impl Session {
     }
 
     pub(super) fn step(&mut self, by: i32) {
-        self.playback.playing = false;
+        self.set_playing(false);
         self.seek_event(by, Notice::Step);
     }
 
     pub(super) fn jump(&mut self, by: i32) {
-        self.playback.playing = false;
+        self.set_playing(false);
         if self.heading.is_some() {
             return;
         }
@@ -132,6 +139,9 @@ impl Session {
     /// way to a far moment, as it would count from the wrong event.
     fn seek_event(&mut self, by: i32, least: Notice) {
         let on = by > 0;
+        if on {
+            self.grow_to_event(least);
+        }
         if self.second.is_some() || self.heading.is_some() {
             for _ in 0..by.unsigned_abs().min(STEPS_MAX) {
                 if self.heading.is_none() {

@@ -229,6 +229,11 @@ impl Narrator {
         self.won.is_some() && self.stop().is_some_and(|stop| stop.event == event)
     }
 
+    /// Drops the narration, which a live run does not have.
+    pub(super) fn clear(&mut self) {
+        *self = Self { reader: self.reader, ..Self::default() };
+    }
+
     pub(super) fn forget(&mut self) {
         self.answers.clear();
     }

@@ -146,16 +146,27 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn headlined(&self) -> Option<&Rc<WhatChanged>> {
-        let is_narrated = self.playback.playing || self.comparisons.is_narrated && !self.is_at_end();
+        let is_narrated =
+            self.playback.playing || self.comparisons.is_narrated && !self.is_at_end() && !self.is_live();
         self.what_changed().filter(|_| !is_narrated && self.task.is_none())
+    }
+
+    /// The scenario with which the open one is compared. A live session only has one during a what-if.
+    fn baseline(&self) -> Option<&Rc<Scenario>> {
+        self.live.as_ref().map_or(Some(self.origin()), |live| live.baseline.as_ref())
+    }
+
+    fn is_unchanged(&self) -> bool {
+        self.baseline().is_none_or(|baseline| Rc::ptr_eq(baseline, &self.scenario))
     }
 
     /// Prepares for an edit. If the runs on show are the originals, they need not be computed again.
     pub(super) fn expect_edit(&mut self, moves_playhead: bool) {
+        let moves_playhead = moves_playhead && !self.is_live();
         let state = &mut self.comparisons;
         (state.update, state.moves_playhead, state.is_narrated) =
             (Some(update as Update), moves_playhead, self.playback.playing);
-        if !Rc::ptr_eq(&self.scenario, self.origin()) {
+        if !self.is_unchanged() {
             return;
         }
         for side in [Side::First, Side::Second] {
@@ -179,7 +190,7 @@ impl Session {
     /// Takes the known original of a lab, or else derives it. A lab with other code than the origin has none.
     fn take_original(&mut self, side: Side) -> Option<Original> {
         let known = self.comparisons.originals[side as usize].take();
-        let (origin, own) = (self.origin(), &self.lab(side)?.scenario);
+        let (origin, own) = (self.baseline()?, &self.lab(side)?.scenario);
         let has_own_code = |other: &Scenario| other.entry == own.entry && other.script() == own.script();
         if origin.entry != self.scenario.entry || origin.recording.is_some() {
             return None;
@@ -217,7 +228,7 @@ impl Session {
         let known = known.filter(|known| {
             original.summary.as_ref().is_some_and(|own| Arc::ptr_eq(own, &known.comparison.original))
         });
-        if Rc::ptr_eq(&self.scenario, self.origin()) {
+        if self.is_unchanged() {
             return None;
         } else if lab.computing().is_some() {
             original.run = run;
@@ -296,11 +307,11 @@ impl Session {
         let found = known.and_then(|known| self.edits(&known.scenario, &self.focused().scenario));
         let Some((original, edits)) = found.filter(|(_, edits)| edits.contains(&edit)) else { return Ok(()) };
         let (focus, mut reverted) = (self.focus, self.focused().scenario.unsaid());
-        if edits == [Deviation::Nodes] && self.second.is_none() && self.allowed.is_none() {
+        if edits == [Deviation::Nodes] && self.second.is_none() && self.allowed.is_none() && !self.is_live() {
             // This also brings back the faults and weights of nodes that were removed.
             self.act(Action::Revert);
         } else if edit == Deviation::Nodes {
-            self.edit(&Edit::Nodes(self.origin().weights.len()), None);
+            self.edit(&Edit::Nodes(self.baseline().unwrap_or(self.origin()).weights.len()), None);
         } else if let Deviation::Weight(node) = edit {
             self.set(
                 Parameter::Weight(node),

@@ -8,10 +8,11 @@ use crate::scenario::{Parameter, Scenario};
 
 impl Session {
     pub(super) fn set(&mut self, parameter: Parameter, value: u64, gesture: Option<u32>) {
+        self.update_duration();
         let value = parameter.clamp(&self.focused().scenario, value);
         let (focus, follows) = (self.focus, self.follows_weights());
         // Where the run is told, the answer takes the narrator's place.
-        self.playback.playing &= !self.narrator.reader.answers || self.task.is_some();
+        self.playback.playing &= !self.narrator.reader.answers || self.task.is_some() || self.is_live();
         self.edit_by(Scope::Parameter, gesture, |before, now| {
             if let (Parameter::Weight(node), false) = (parameter, follows) {
                 return Edit::Weight(node, value as u8).made(before, focus, now);

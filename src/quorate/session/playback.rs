@@ -22,6 +22,9 @@ impl Speed {
     pub const LEAST: f64 = 0.001;
     /// The fastest ratio.
     pub const MOST: f64 = 10.0;
+    /// The ratio of a live run, which has no narrator to choose one.
+    #[doc(hidden)]
+    pub const LIVE: f64 = 0.07;
 }
 
 /// Whether the run is playing, how fast, and the exact position between two events.

@@ -28,6 +28,11 @@ impl Session {
     /// Makes the tale again, as the run with the focus is another one.
     pub(super) fn tell_anew(&mut self) {
         self.untold = false;
+        if let Some(live) = &mut self.live {
+            live.tracker.invalidate();
+            self.narrator.clear();
+            return self.judge();
+        }
         // The story does not describe a run that was changed for a goal.
         let is_told = self.task.is_none();
         let origin = std::rc::Rc::clone(self.origin());

@@ -150,6 +150,20 @@ impl<'a> Connectivity<'a> {
         shards.iter().map(of_shard).fold(NodeSet::full(self.nodes.len()), NodeSet::and)
     }
 
+    /// The servers that are served, and the others; `None` unless there are both, or if a split brain leaves no clear side.
+    pub(crate) fn sides(&self, shards: &[NodeSet]) -> Option<[NodeSet; 2]> {
+        let served = self.served(shards);
+        let is_split = self.writers().iter().all(|(_, reach)| !served.minus(*reach).is_empty());
+        let servers: NodeSet = self
+            .run
+            .write_paths()
+            .iter()
+            .filter(|change| change.path.is_server)
+            .map(|change| change.node)
+            .collect();
+        Some([served, servers.minus(served)]).filter(|sides| !is_split && !sides.contains(&NodeSet::EMPTY))
+    }
+
     /// The votes that a node which could acknowledge a write reaches, the votes that it needs, and the total. Of several such
     /// nodes, it is the one that misses most. `None` unless votes decide.
     pub(crate) fn margin(&self) -> Option<(u32, u32, u32)> {

@@ -5,6 +5,7 @@ crate::model::translations!(crate::verdict);
 
 mod configuration;
 mod connectivity;
+mod excerpt;
 mod impairments;
 mod lost;
 mod outages;

@@ -99,6 +99,11 @@ impl RunSummary {
         Self::new(run, Service::Untested, None)
     }
 
+    /// Returns the summary of a run that is still growing. Lost writes are only looked for after a violation.
+    pub(crate) fn so_far(run: &dyn Cluster) -> Self {
+        Self::new(run, Service::Untested, run.violations().first().and_then(|_| lost::find(run)))
+    }
+
     /// Makes [`Self::finished`] work in a page that is split into parts.
     pub(crate) fn fill() {
         LATER.fill();
@@ -192,15 +197,8 @@ impl RunSummary {
 fn survivors(run: &dyn Cluster, has_leader: bool) -> Option<[NodeSet; 2]> {
     let mut lasting = run.plan().faults.iter().filter(|fault| fault.lasts_at(run.computed())).peekable();
     lasting.peek().filter(|_| writes_end(run).is_none())?;
-    let state = Connectivity::at(run, has_leader, run.computed());
-    let served = state.served(&shards(run));
-    let is_split = state.writers().iter().all(|(_, reach)| !served.minus(*reach).is_empty());
-    if is_split || lasting.any(|fault| matches!(fault.kind, FaultKind::Slow { .. })) {
-        return None;
-    }
-    let servers: NodeSet =
-        run.write_paths().iter().filter(|change| change.path.is_server).map(|change| change.node).collect();
-    Some([served, servers.minus(served)]).filter(|sides| !sides.contains(&NodeSet::EMPTY))
+    let is_slow = lasting.any(|fault| matches!(fault.kind, FaultKind::Slow { .. }));
+    Connectivity::at(run, has_leader, run.computed()).sides(&shards(run)).filter(|_| !is_slow)
 }
 
 /// Adds the findings about the end of a run to those about its properties.

@@ -2,9 +2,9 @@
 
 use super::spec::Acks;
 use super::{Kafka, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::failover::entry::{LOGS_AGREE, details, forced, goals, too_few, too_many, weights};
-use crate::model::{Manner, Protocol, Settings, Setup, Span, Text};
+use crate::model::{Manner, Protocol, SettingValue, Settings, Setup, Span, Text};
 use crate::sim::{Fault, FaultKind, Plan};
 
 impl Listed for Kafka {
@@ -49,6 +49,15 @@ impl Listed for Kafka {
                    高水位 同步副本 故障转移 丢数据 丢消息",
         deciding: Some("acks"),
         also_deciding: &["min.insync.replicas", "eligible.leader.replicas"],
+        sandbox: Sandbox::asymmetric(&[1; 4], 3).with(
+            const {
+                &[
+                    ("min.insync.replicas", SettingValue::Number(2)),
+                    ("replica.lag.time.max.ms", SettingValue::Span(Span::ms(300))),
+                    ("broker.session.timeout.ms", SettingValue::Span(Span::ms(270))),
+                ]
+            },
+        ),
         ..details::<Self>()
     };
 }

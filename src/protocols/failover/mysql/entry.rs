@@ -1,8 +1,9 @@
 //! The guarantees and uses of MySQL's replication, and the scenarios that show them.
 
 use super::{MySql, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::failover::entry::{details, forced, goals, too_many, weights};
+use crate::model::{SettingValue, Span};
 
 impl Listed for MySql {
     const DETAILS: Details = Details {
@@ -44,6 +45,14 @@ impl Listed for MySql {
         keywords: "MySQL MariaDB semi-sync semisync binlog GTID errant failover lost write 半同步 主从 故障转移 丢数据",
         deciding: Some("rpl_semi_sync_source_enabled"),
         also_deciding: &["rpl_semi_sync_source_timeout"],
+        sandbox: Sandbox::asymmetric(&[1; 3], 2).with(
+            const {
+                &[
+                    ("rpl_semi_sync_source_enabled", SettingValue::Switch(true)),
+                    ("rpl_semi_sync_source_timeout", SettingValue::Span(Span::ms(300))),
+                ]
+            },
+        ),
         ..details::<Self>()
     };
 }

@@ -2,11 +2,11 @@
 
 use super::spec::{Commit, Mode};
 use super::{Patroni, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::failover::entry::{
     LOGS_AGREE, ONE_ACKNOWLEDGES, details, forced, goals, mistaken_unit, too_few, weights,
 };
-use crate::model::{Arg, Heeds, Protocol, Settings, Setup, Span, Text, Witness};
+use crate::model::{Arg, Heeds, Protocol, SettingValue, Settings, Setup, Span, Text, Witness};
 use crate::sim::{FaultKind, Intervention, Plan};
 
 impl Listed for Patroni {
@@ -50,6 +50,15 @@ impl Listed for Patroni {
                    GFS 备库 同步复制 故障转移 丢数据 脑裂",
         deciding: Some("synchronous_mode"),
         also_deciding: &["synchronous_mode_strict"],
+        sandbox: Sandbox::asymmetric(&[1; 4], 3).with(
+            const {
+                &[
+                    ("ttl", SettingValue::Span(Span::ms(300))),
+                    ("loop_wait", SettingValue::Span(Span::ms(100))),
+                    ("retry_timeout", SettingValue::Span(Span::ms(100))),
+                ]
+            },
+        ),
         ..details::<Self>()
     };
 }

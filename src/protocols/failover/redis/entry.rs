@@ -1,11 +1,11 @@
 //! The guarantees and uses of Redis with Sentinel, and the scenarios that show them.
 
 use super::{Redis, SPEC, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Unpromised, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, Unpromised, scenarios};
 use crate::failover::entry::{
     ONE_ACKNOWLEDGES, WRITES_KEPT, details, goals, mistaken_unit, too_many, weights,
 };
-use crate::model::{Heeds, Protocol, Setup, Span, Witness};
+use crate::model::{Heeds, Protocol, SettingValue, Setup, Span, Witness};
 
 impl Listed for Redis {
     const DETAILS: Details = Details {
@@ -55,6 +55,16 @@ impl Listed for Redis {
         keywords: "Redis Valkey Sentinel WAIT failover lost write asynchronous replication split brain 哨兵 主从 故障转移 丢数据 脑裂",
         deciding: Some("wait"),
         also_deciding: &["min-replicas-to-write", "appendonly"],
+        sandbox: Sandbox::asymmetric(&[1; 6], 5).with(
+            const {
+                &[
+                    ("down-after-milliseconds", SettingValue::Span(Span::ms(300))),
+                    ("failover-timeout", SettingValue::Span(Span::ms(600))),
+                    ("min-replicas-max-lag", SettingValue::Span(Span::ms(300))),
+                    ("repl-ping-replica-period", SettingValue::Span(Span::ms(100))),
+                ]
+            },
+        ),
         ..details::<Self>()
     };
 }

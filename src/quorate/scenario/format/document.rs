@@ -126,6 +126,9 @@ document! {
     "logs" [RUN RARE]: Logs => logs, written if run.takes_logs() && run.logs.iter().any(|log| !log.is_empty());
     /// Whether timers and client retries fire automatically or must be triggered manually.
     "timers" [RUN OWN EXPLORED]: Choice([("run", false), ("by-hand", true)]) => timers_by_hand;
+    /// Whether clients write consecutive values (a, b, c). By default, they skip some values, which are left for manual
+    /// requests.
+    "consecutive_values" [EXPLORED]: Flag => consecutive_values;
     /// The clients. Defaults to one client with default settings.
     "clients" [RUN EXEC]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX), by named_clients and set_named_clients;
     /// The faults.

@@ -6,6 +6,7 @@
 //! #json={"version":1,"protocol":"raft"}   the same as it is, for programs that put links together
 //! #s=1.XY1…&goal=8&of=raft/leader-crash   what somebody tries for a goal, and the lesson that the goal is of
 //! #s=1.XY1…&original=raft/leader-crash    an edited copy, and the scenario that it is compared with
+//! #scenario=raft/sandbox&t=9000&live=1    a run that carries on from that moment, whatever its duration
 //! ```
 //!
 //! A link is read as it arrives in a mail or a chat: wrapped, percent-encoded, or with punctuation after it.
@@ -14,6 +15,7 @@ use super::document::READERS;
 use super::json::parse;
 use super::reader::clipped;
 use super::slip::is_document;
+use crate::catalogue::PROTOCOLS;
 use crate::model::{Span, Time, said};
 use crate::scenario::error::{Found, Refusal};
 use crate::scenario::words;
@@ -92,6 +94,15 @@ pub fn names_original(fragment: &str) -> bool {
     ["original", "of"].iter().any(|name| field(fragment, name).is_some())
 }
 
+/// Whether a fragment asks for a live run.
+#[must_use]
+pub fn is_live_link(fragment: &str) -> bool {
+    match field(fragment, "live") {
+        Some(value) => !["0", "false"].contains(&bare(&value).as_str()),
+        None => plain(fragment).split('&').any(|field| bare(field) == "live"),
+    }
+}
+
 /// The original that a fragment names; `None` if it names none.
 #[must_use]
 pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
@@ -161,15 +172,22 @@ pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Ref
         return Err(refuse("#", words!("at most {most} KB long", most), words!("{kb} KB", kb)));
     }
     let field = |name: &str| field(fragment, name);
-    let scenario = match (field("s"), field("json"), field("scenario")) {
+    let mut scenario = match (field("s"), field("json"), field("scenario")) {
         (Some(packed), ..) => unpack(&packed)?,
         (None, Some(document), _) => from_json(document.trim_end_matches(['.', ')', '>', '!', '?', '。']))?,
         // An embed passes on as a name whatever does not begin like JSON, such as a document in its fence.
         (None, None, Some(document)) if document.contains('{') => from_json(&document)?,
         (None, None, Some(id)) => gallery::read(&bare(&id)).ok_or_else(|| unknown(&id))?,
+        (None, None, None) if is_live_link(fragment) => Scenario::sandbox(&PROTOCOLS[0]),
         (None, None, None) => return Ok(None),
     };
+    // A live run has been played at least up to its moment.
+    let own = scenario.duration;
+    if is_live_link(fragment) {
+        scenario.duration = DURATION_MAX;
+    }
     let at = field("t").map(|text| moment(&text, &scenario)).transpose()?;
+    scenario.duration = own.max(Span(at.unwrap_or_default().0));
     Ok(Some((scenario, at)))
 }
 
@@ -181,7 +199,9 @@ pub fn protocols_in(fragment: &str) -> Vec<String> {
         Some(packed) => unpacked(&packed).ok(),
         None => field(fragment, "json").or_else(|| field(fragment, "scenario")),
     };
-    let text = text.unwrap_or_default();
+    let Some(text) = text else {
+        return Vec::from_iter(is_live_link(fragment).then(|| PROTOCOLS[0].id.to_owned()));
+    };
     let known = gallery::documents().find(|(name, _)| *name == text);
     let Ok(document) = parse(known.map_or(&text, |(_, document)| document)) else {
         return text.split_once('/').map(|(id, _)| id.to_owned()).into_iter().collect();
@@ -195,11 +215,9 @@ impl Scenario {
     /// The scenario in which the lesson continues; `None` if it ends here, or if `next` names nothing.
     #[must_use]
     pub fn leads_to(&self) -> Option<Self> {
-        let fragment = self.next.split_once('#').map(|(_, fragment)| fragment);
-        match fragment {
-            Some(fragment) => (READERS.get()?.linked)(fragment),
-            None => gallery::read(&self.next),
-        }
+        let named = format!("scenario={}", self.next);
+        let fragment = self.next.split_once('#').map_or(named.as_str(), |(_, fragment)| fragment);
+        (READERS.get().filter(|_| !self.next.is_empty())?.linked)(fragment)
     }
 }
 

@@ -1,0 +1,40 @@
+//! The round that shows what a live run lacks.
+
+use super::run::{Reading, Run, at_ms};
+use crate::model::Time;
+use crate::rounds::{RoundResult, Rounds};
+use crate::scenario::{Scenario, Words, words};
+use crate::sim::Cluster;
+use crate::view::sequence::window;
+
+/// The most records that are read, so that the cost does not depend on the length of an outage.
+const RECORDS_MAX: usize = 1_000;
+
+/// Describes the first round that both begins and fails for lack of votes within a period. The answer stays the same as the
+/// period grows.
+pub(crate) fn first_failed_round(
+    scenario: &Scenario,
+    cluster: &dyn Cluster,
+    (from, until): (Time, Time),
+) -> Option<Words> {
+    let (first, last) = (cluster.trace().after(from), cluster.trace().after(until));
+    let last =
+        if last > first + RECORDS_MAX { window::event_start(cluster, first + RECORDS_MAX) } else { last };
+    let run = Run::with_summary(scenario, cluster, Default::default());
+    let reading = Reading { run: &run, all: Rounds::of(cluster, first..last) };
+    let failed = reading.all.rounds.iter().filter_map(|round| {
+        let tally = round
+            .tally()
+            .filter(|tally| tally.result != RoundResult::Won && tally.count.votes < tally.count.needed)?;
+        Some((tally.end?, round, tally))
+    });
+    let (end, round, tally) = failed.min_by_key(|(end, ..)| *end)?;
+    Some(words!(
+        "at {ms} ms, {node} ended “{title}” with {votes} of the {needed} votes that it needed",
+        ms = at_ms(run.time(end)),
+        node = tally.node,
+        title = reading.title(round),
+        votes = tally.count.votes,
+        needed = tally.count.needed
+    ))
+}

@@ -1,0 +1,134 @@
+//! The two kinds of edit in a live session. A *live action* happens at the playhead, and replaces everything after it. Any
+//! other edit is a *what-if*, which stops the run and is compared with the scenario before it.
+
+use crate::catalogue::Entry;
+use crate::model::{NODES_MAX, Time};
+use crate::scenario::{Scenario, read};
+use crate::session::changes::Scope;
+use crate::session::fitting::changed;
+use crate::session::{Edit, Selection, Session};
+use crate::sim::{Intervention, Kind, Sieve, Which};
+use std::rc::Rc;
+
+/// Something that a person asks of the sandbox.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum LiveIntent {
+    /// Opens a scenario live, at the given time or at the author's start.
+    Open(Box<Scenario>, Option<Time>),
+    /// Opens another protocol's sandbox. Where that makes sense, it keeps the weights, the faults and the moment.
+    Protocol(&'static Entry),
+    /// Opens the sandbox with another number of nodes.
+    Nodes(usize),
+    /// Goes back to time zero, without faults and manual actions.
+    StartAgain,
+    /// Opens the protocol's first story.
+    Tour,
+    /// Makes these edits as one live action.
+    Act(Vec<Edit>),
+    /// See [`Session::suspend`].
+    Suspend(bool),
+}
+
+impl Session {
+    pub(in crate::session) fn perform_live(&mut self, intent: LiveIntent) {
+        let (entry, focus) = (self.scenario.entry, self.focus);
+        match intent {
+            LiveIntent::Open(scenario, at) => self.open_as(scenario.into_live(), at, true),
+            LiveIntent::Protocol(other) => {
+                let is_touched =
+                    self.scenario.weights != entry.sandbox.weights || !self.scenario.faults.is_empty();
+                let carried = self.scenario().carried_to(other).filter(|_| is_touched);
+                let at = carried.as_ref().filter(|carried| !carried.faults.is_empty()).map(|_| self.wanted());
+                self.open_as(Scenario::sandbox(other), None, true);
+                if let Some(carried) = carried {
+                    // It is an edit of that sandbox, so that it counts as the user's work.
+                    self.playback.wanted = at.unwrap_or_default();
+                    self.show(Rc::new(carried));
+                }
+            }
+            LiveIntent::Nodes(count) => {
+                self.open_as(Scenario::sandbox_of(entry, count.min(NODES_MAX)), None, true)
+            }
+            LiveIntent::StartAgain => self.start_again(),
+            LiveIntent::Tour => {
+                if let Some(story) = entry.scenarios.first().and_then(|(id, _)| read(id)) {
+                    self.open(story, None);
+                }
+            }
+            // A message may have arrived already, and then its edit is a what-if.
+            LiveIntent::Act(edits) if matches!(edits[..], [Edit::Touch(..) | Edit::Intervene(_)]) => {
+                self.edit(&edits[0], None)
+            }
+            LiveIntent::Act(edits) => {
+                self.edit_by(Scope::Now, None, |before, now| {
+                    edits.iter().fold(None, |after, edit| {
+                        edit.made(after.as_ref().unwrap_or(before), focus, now).or(after)
+                    })
+                });
+            }
+            LiveIntent::Suspend(begins) => self.suspend(begins),
+        }
+    }
+
+    fn start_again(&mut self) {
+        let mut fresh = Scenario::clone(&self.scenario);
+        if self.may_edit("faults") {
+            fresh.set_faults(Vec::new());
+            fresh.set_fork_faults(Vec::new());
+        }
+        if self.may_edit("by_hand") {
+            fresh.interventions.clear();
+            fresh.beside.iter_mut().for_each(|beside| beside.interventions.clear());
+        }
+        self.live.iter_mut().for_each(|live| live.baseline = None);
+        if fresh != *self.scenario {
+            self.remember();
+            let is_opened =
+                Scenario { duration: self.opened.duration, ..fresh.unsaid() } == self.opened.unsaid();
+            self.scenario = if is_opened { Rc::clone(&self.opened) } else { Rc::new(fresh) };
+        }
+        (self.playback.wanted, self.selection) = (Time(0), Selection::Nothing);
+        self.recompute(false);
+    }
+
+    /// Completes an edit of a live session that has been accepted.
+    pub(in crate::session) fn live_edit(&mut self, scope: Scope, edited: Scenario) -> Scenario {
+        let now = self.playback.wanted;
+        let Some(live) = self.live.as_mut().filter(|_| scope != Scope::Words) else { return edited };
+        if scope != Scope::Now {
+            if live.baseline.is_none() {
+                live.restart(&self.scenario, now);
+                live.baseline = Some(Rc::clone(&live.played));
+            }
+            self.suspend(true);
+            return edited;
+        }
+        live.baseline = None;
+        self.playback.playing |= std::mem::take(&mut live.is_suspended);
+        let forgotten = changed(&edited, Some(self.focus), false, |scenario| {
+            let (faults, actions) = (scenario.fault_entries(), scenario.interventions.clone());
+            scenario.forget_after(now);
+            scenario.interventions.retain(|action| !self.is_about_later_message(action));
+            // An embed's author may have fixed either of them.
+            if !self.may_edit("faults") {
+                scenario.set_faults(faults);
+            }
+            if !self.may_edit("by_hand") {
+                scenario.interventions = actions;
+            }
+            true
+        });
+        forgotten.unwrap_or(edited)
+    }
+
+    /// Whether an action that has no time of its own is about a message that has not been sent yet.
+    fn is_about_later_message(&self, action: &Intervention) -> bool {
+        let (None, Some(Which::Named(name))) = (action.at(), action.message()) else { return false };
+        let (trace, spec) = (self.run().trace(), self.run().spec());
+        let (past, sends) = (0..trace.after(self.frame().at), Sieve::of(&[Kind::Send]).at(name.from));
+        let is_it =
+            |sent: crate::sim::MessageName| (sent.to, sent.kind, sent.nth) == (name.to, name.kind, name.nth);
+        trace.last(past, &sends, &mut |_, record| trace.message(record, spec).is_some_and(is_it)).is_none()
+    }
+}

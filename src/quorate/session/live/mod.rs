@@ -1,0 +1,236 @@
+//! A live session, whose runs grow with the playhead and have no end.
+//!
+//! Growing changes neither the session's own scenario nor its undo list. Tools and exports need a duration, so they get a
+//! copy that ends at the latest moment played. That copy is updated whenever the run stops or is edited.
+
+mod edits;
+
+pub use edits::LiveIntent;
+
+use super::compute::FIRST_SLICES;
+use super::playback::passed;
+use super::{Lab, Selection, Session, Speed, parts};
+use crate::model::{Notice, Span, Time};
+use crate::scenario::{DURATION_LEAST, DURATION_MAX, FAULTS_MAX, INTERVENTIONS_MAX, Scenario, TOLD_MAX};
+use crate::sim::{Moment, Progress};
+use crate::status::{Status, Tracker};
+use crate::verdict::RunSummary;
+use std::rc::Rc;
+
+/// The amount by which a run grows at once. It is summarised once for each such step.
+const GROWTH: Span = Span::ms(20);
+/// The longest time in which **Step** looks for the next event.
+const STEP_MAX: Span = Span::ms(5_000);
+/// The wall time for which a status stays at the normal speed, in ms. The run waits rather than outdate it earlier.
+const STATUS_MS: f64 = 1_500.0;
+/// The size at which a run stops growing, with a margin so that it never counts as large.
+const RECORDS_MAX: usize = TOLD_MAX / 10 * 9;
+
+/// The state that only a live session has.
+pub(super) struct Live {
+    /// The latest moment that was played.
+    pub(super) reached: Time,
+    /// The scenario with that duration.
+    pub(super) played: Rc<Scenario>,
+    /// During a what-if, the scenario before it. Both runs then end at `reached`, so that they can be compared.
+    pub(super) baseline: Option<Rc<Scenario>>,
+    /// Whether the run is stopped for a menu, a dialog or a what-if, and not because the user has paused it.
+    is_suspended: bool,
+    pub(super) tracker: Tracker,
+    /// The wall time for which the status has been played, in ms at the normal speed.
+    status_ms: f64,
+    /// Whether the run waits until the status has been read.
+    is_waiting: bool,
+}
+
+impl Live {
+    pub(super) fn new(scenario: &Rc<Scenario>, reached: Time) -> Self {
+        Self {
+            reached,
+            played: Rc::clone(scenario),
+            baseline: None,
+            is_suspended: false,
+            tracker: Tracker::default(),
+            status_ms: 0.0,
+            is_waiting: false,
+        }
+    }
+
+    /// The time up to which a new run is computed; `None` if it has an end.
+    pub(super) fn horizon(&self) -> Option<Time> {
+        self.baseline.is_none().then(|| horizon(self.reached))
+    }
+
+    /// Takes over a scenario that is about to be computed again, and is shown at this time.
+    pub(super) fn restart(&mut self, scenario: &Scenario, at: Time) {
+        if self.baseline.is_none() {
+            self.reached = at;
+        }
+        self.played = Rc::new(Scenario { duration: self.duration(), ..scenario.clone() });
+    }
+
+    fn duration(&self) -> Span {
+        Span(self.reached.0).max(DURATION_LEAST)
+    }
+}
+
+fn horizon(at: Time) -> Time {
+    (at + GROWTH).min(Time(DURATION_MAX.0))
+}
+
+impl Session {
+    /// Whether the run grows with the playhead.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_live(&self) -> bool {
+        self.live.is_some()
+    }
+
+    /// The scenario as of the last edit. Unlike [`Self::scenario`], it stays the same while a live run grows.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn revision(&self) -> &Rc<Scenario> {
+        &self.scenario
+    }
+
+    /// The last moment to which the user can move the playhead.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn end(&self) -> Time {
+        self.live.as_ref().map_or(Time(self.scenario.duration.0), |live| live.reached)
+    }
+
+    /// What is true of a live run at the playhead, as of the last tick; `None` in the first download of the page.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn status(&self) -> Option<&Status> {
+        self.live.as_ref()?.tracker.status()
+    }
+
+    /// The summary of a live run from a time up to the playhead.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn summary_since(&self, from: Time) -> Option<RunSummary> {
+        Some(self.live.as_ref()?.tracker.summary()?.between(from, self.frame().at))
+    }
+
+    /// Whether the playhead is at the end of a live run that cannot grow any further.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_full(&self) -> bool {
+        self.is_live() && self.computing().is_none() && self.frame().at >= self.limit() && !self.can_grow()
+    }
+
+    fn can_grow(&self) -> bool {
+        self.labs().all(|lab| {
+            lab.progress != Progress::TooLong
+                && lab.run.trace().records().len() < RECORDS_MAX
+                && lab.run.end().0 < DURATION_MAX.0
+                && lab.scenario.faults.len() < FAULTS_MAX
+                && lab.scenario.interventions.len() < INTERVENTIONS_MAX
+        })
+    }
+
+    fn labs_mut(&mut self) -> impl Iterator<Item = &mut Lab> {
+        std::iter::once(&mut self.first).chain(&mut self.second)
+    }
+
+    /// Stops a live run while a menu or dialog is open, or lets it continue if it was playing before.
+    #[doc(hidden)]
+    pub fn suspend(&mut self, begins: bool) {
+        let Some(live) = &mut self.live else { return };
+        if begins {
+            live.is_suspended |= std::mem::take(&mut self.playback.playing);
+            self.update_duration();
+        } else if live.is_suspended && live.baseline.is_none() {
+            self.play();
+        }
+    }
+
+    /// Plays or pauses at the user's request.
+    pub(super) fn set_playing(&mut self, is_playing: bool) {
+        self.playback.playing = is_playing;
+        self.live.iter_mut().for_each(|live| live.is_suspended = false);
+    }
+
+    /// Gives the scenario that others see the duration that has been played.
+    pub(super) fn update_duration(&mut self) {
+        let Some(live) = self.live.as_mut().filter(|live| live.played.duration != live.duration()) else {
+            return;
+        };
+        live.restart(&self.scenario, live.reached);
+        let (first, second) = parts(&live.played);
+        self.labs_mut().zip([first].into_iter().chain(second)).for_each(|(lab, own)| lab.scenario = own);
+    }
+
+    /// Ends a what-if, and makes the runs reach beyond a time if they can.
+    pub(super) fn grow_past(&mut self, at: Time) {
+        let Some(live) = &mut self.live else { return };
+        if live.baseline.take().is_some() {
+            self.recompute(true);
+        }
+        if self.can_grow()
+            && self.labs_mut().fold(false, |has_grown, lab| lab.grow(at, horizon(at)) | has_grown)
+        {
+            self.compute_at_once(FIRST_SLICES);
+        }
+    }
+
+    /// Grows the runs until there is an event to step to.
+    pub(super) fn grow_to_event(&mut self, least: Notice) {
+        let last = self.frame().at + STEP_MAX;
+        self.grow_past(self.frame().at);
+        while self.is_live()
+            && self.can_grow()
+            && self.computing().is_none()
+            && self.limit() < last
+            && self.focused().event_from(self.frame().event, true, least).is_none()
+        {
+            self.grow_past(self.limit());
+        }
+    }
+
+    /// Lets wall time pass for a live run that is playing.
+    pub(super) fn play_live(&mut self, wall_ms: f64) {
+        let ratio = if let Speed::Ratio(ratio) = self.playback.speed { ratio } else { Speed::LIVE };
+        self.update_status();
+        let is_computing = self.computing().is_some();
+        let Some(live) = &mut self.live else { return };
+        live.status_ms += passed(wall_ms) * (ratio / Speed::LIVE).max(1.0);
+        let unread = live.tracker.status().filter(|_| live.status_ms < STATUS_MS).map(|_| live.status_ms);
+        live.is_waiting &= unread.is_some();
+        if live.is_waiting || is_computing {
+            return;
+        }
+        let (from, wanted) = (self.frame().at, self.playback.advance(wall_ms, ratio));
+        self.grow_past(wanted);
+        if self.computing().is_some() {
+            return;
+        }
+        let violations = self.labs().flat_map(|lab| lab.run.violations()).map(|violation| violation.at);
+        let violated = violations.filter(|at| from < *at && *at <= wanted).min();
+        self.go(Moment::Time(violated.unwrap_or(wanted).min(self.limit())));
+        if violated.is_some() || self.is_full() {
+            self.playback.playing = false;
+            let own = self.run().violations().iter().position(|violation| Some(violation.at) == violated);
+            self.selection = own.map_or(self.selection, Selection::Violation);
+        } else if let (true, Some(status_ms)) = (self.update_status(), unread) {
+            self.go(Moment::Time(from));
+            self.update_status();
+            self.live.iter_mut().for_each(|live| (live.status_ms, live.is_waiting) = (status_ms, true));
+        }
+    }
+
+    /// Brings the status up to date, and returns whether it has changed.
+    pub(super) fn update_status(&mut self) -> bool {
+        let Some(mut live) = self.live.take() else { return false };
+        let lab = self.focused();
+        let has_changed = lab.computing().is_none()
+            && live.tracker.update(&lab.scenario, lab.layout(), lab.run(), lab.frame());
+        if has_changed {
+            (live.status_ms, live.is_waiting) = (0.0, false);
+        }
+        self.live = Some(live);
+        has_changed
+    }
+}

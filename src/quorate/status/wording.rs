@@ -1,0 +1,189 @@
+//! Puts the facts about a moment into words.
+
+use super::{Facts, Now, Sides, State};
+use crate::catalogue::Problem;
+use crate::explain::{self, Fact, listed_with_and, ms, sentence};
+use crate::model::{Lang, NodeSet, Span, Text, said};
+use crate::scenario::{Scenario, Words};
+use crate::verdict::{ImpairmentKind, RunResult};
+use crate::view;
+
+/// The most faults that are listed.
+const FAULTS_MAX: usize = 3;
+
+/// What a cluster is for, if it keeps a log. This is the headline until something goes wrong.
+#[must_use]
+pub fn introduction(scenario: &Scenario, lang: Lang) -> Option<String> {
+    let count = scenario.weights.len();
+    (scenario.entry.about.solves.first() == Some(&Problem::Log) && count > 1)
+        .then(|| said!(lang, "{count} servers keep copies of one log.", count))
+}
+
+/// Chooses between the singular and the plural of a clause about `{nodes}`; `None` if there are none.
+fn about(nodes: NodeSet, [one, many]: [Text; 2], lang: Lang) -> Option<String> {
+    let text = if nodes.len() == 1 { one } else { many };
+    (!nodes.is_empty()).then(|| text.with(lang, &[("nodes", &listed_with_and(nodes, lang))]))
+}
+
+fn sides(Sides { available, excluded, votes }: Sides, lang: Lang) -> String {
+    let text = match available.len() {
+        1 => text!("{nodes} alone carries on against {others}"),
+        _ => text!("{count} nodes ({nodes}) carry on against {others}"),
+    };
+    let nodes = listed_with_and(available, lang);
+    let sides =
+        text.with(lang, &[("count", &available.len()), ("nodes", &nodes), ("others", &excluded.len())]);
+    match votes {
+        Some((votes, total)) => said!(lang, "{sides}, with {votes} of {total} votes", sides, votes, total),
+        None => sides,
+    }
+}
+
+/// The faults that the sides of a partition do not already show.
+fn faults(facts: &Facts, lang: Lang) -> Vec<String> {
+    let (mut down, mut clauses) = (NodeSet::EMPTY, Vec::new());
+    for fault in &facts.faults {
+        if let ImpairmentKind::Down(node) = fault {
+            down.insert(*node);
+        } else if facts.sides.is_none() || !matches!(fault, ImpairmentKind::CutOff(_)) {
+            clauses.push(explain::impairment(*fault, lang));
+        }
+    }
+    if clauses.len() > FAULTS_MAX {
+        let count = clauses.drain(FAULTS_MAX - 1..).count();
+        clauses.push(said!(lang, "{count} more faults are in effect", count));
+    }
+    about(down, [text!("{nodes} is down"), text!("{nodes} are down")], lang)
+        .into_iter()
+        .chain(clauses)
+        .collect()
+}
+
+impl Now<'_> {
+    /// The headline and the detail.
+    pub(super) fn wording(&self, facts: &Facts) -> [Words; 2] {
+        let is_calm = self.past_faults().next().is_none()
+            && facts.violation.is_none()
+            && !matches!(facts.state, State::Outage(_) | State::Failing);
+        let introduction = |lang| introduction(self.scenario, lang).filter(|_| is_calm);
+        let headline = Words::each(|lang| introduction(lang).unwrap_or_else(|| self.headline(facts, lang)));
+        let detail = Words::each(|lang| {
+            let mut sentences = self.details(facts, lang);
+            if introduction(lang).is_some() {
+                sentences.insert(0, self.headline(facts, lang));
+            } else if is_calm && sentences.is_empty() {
+                sentences.push(crate::tell::first_sentence(self.run.spec().summary.get(lang)).to_owned());
+            }
+            sentences.join(lang.marks().space)
+        });
+        [headline, detail]
+    }
+
+    /// The clauses for requests that succeed, that cannot succeed, and of which that is not known.
+    fn requests(&self) -> [Text; 3] {
+        match self.scenario.entry.about.solves {
+            [Problem::Commit, ..] => [
+                text!("transactions commit"),
+                text!("new transactions cannot commit"),
+                text!("waiting for the next transaction to commit"),
+            ],
+            [Problem::Lock, ..] => [
+                text!("lock requests succeed"),
+                text!("new lock requests cannot succeed"),
+                text!("waiting for the next lock request to succeed"),
+            ],
+            [Problem::Vote] => [
+                text!("motions are being decided"),
+                text!("new motions cannot pass"),
+                text!("waiting for the next motion to be decided"),
+            ],
+            [Problem::Value] => [
+                text!("proposals succeed"),
+                text!("new proposals cannot succeed"),
+                text!("no node has learned a chosen value yet"),
+            ],
+            _ => [
+                text!("writes succeed"),
+                text!("new writes cannot succeed"),
+                text!("waiting for the next write to succeed"),
+            ],
+        }
+    }
+
+    fn headline(&self, facts: &Facts, lang: Lang) -> String {
+        let [succeed, blocked, waiting] = self.requests().map(|text| text.get(lang).to_owned());
+        let leads = about(facts.leaders, [text!("{nodes} leads"), text!("{nodes} lead")], lang);
+        let after_leader = |text: Text, clause: String| match &leads {
+            Some(leads) => text.with(lang, &[("leads", leads), ("clause", &clause)]),
+            None => clause,
+        };
+        let but = text!("{leads}, but {clause}");
+        let clause = match facts.state {
+            State::Violated(index) => return view::of_violation(&self.run.violations()[index], lang).text,
+            State::Starting => said!(lang, "there is no leader yet"),
+            State::Unconfirmed => leads.clone().unwrap_or(waiting),
+            State::Serving => after_leader(text!("{leads}, and {clause}"), succeed),
+            State::Failing => {
+                after_leader(but, said!(lang, "the latest requests timed out or were rejected"))
+            }
+            State::Outage(cause) => after_leader(
+                but,
+                said!(lang, "{blocked}, because {cause}", blocked, cause = explain::cause(cause, lang)),
+            ),
+            State::Chosen(value) => Fact::Result(Some(RunResult::Chosen(value))).clause(lang),
+            State::Averaging(None) => said!(lang, "the nodes still have different values"),
+            State::Averaging(Some(hundredths)) => said!(
+                lang,
+                "all running nodes have the value {value}",
+                value = format!("{:.2}", hundredths as f64 / 100.0)
+            ),
+        };
+        sentence(clause, lang)
+    }
+
+    fn details(&self, facts: &Facts, lang: Lang) -> Vec<String> {
+        if let State::Violated(index) = facts.state {
+            let violation = &self.run.violations()[index];
+            let violated = sentence(Fact::Violation(Some(violation.property)).clause(lang), lang);
+            return vec![violated, view::of_violation(violation, lang).small];
+        }
+        let mut clauses = Vec::from_iter(facts.sides.map(|own| sides(own, lang)));
+        clauses.extend(faults(facts, lang));
+        let stale = [
+            text!("{nodes} still believes that it leads, but cannot complete a new request"),
+            text!("{nodes} still believe that they lead, but cannot complete a new request"),
+        ];
+        clauses.extend(about(facts.stale_leaders, stale, lang));
+        clauses.extend((!facts.in_doubt.is_empty()).then(|| Fact::InDoubt(facts.in_doubt).clause(lang)));
+        clauses.extend(facts.failed_round.as_ref().map(|round| round.get(lang).to_owned()));
+        clauses.extend(self.outvoted(facts, lang));
+        clauses.extend(facts.violation.map(|index| {
+            let violation = &self.run.violations()[index];
+            said!(
+                lang,
+                "“{name}” was violated at {ms} ms",
+                name = violation.property.name,
+                ms = ms(Span(violation.at.0))
+            )
+        }));
+        clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
+    }
+
+    /// Says what has become of the last proposal, if it is not the chosen one.
+    fn outvoted(&self, facts: &Facts, lang: Lang) -> Option<String> {
+        let State::Chosen(chosen) = facts.state else { return None };
+        let last = self.summary.requests.iter().rfind(|one| one.operation.called <= self.frame.at)?.operation;
+        let value = last.command.op.value().filter(|value| *value != chosen)?;
+        match last.returned.filter(|(at, ..)| *at <= self.frame.at) {
+            None => Some(said!(lang, "the proposal “{value}” has no reply yet", value)),
+            Some((.., outcome)) => (outcome == crate::model::Outcome::Value(Some(chosen))).then(|| {
+                said!(
+                    lang,
+                    "the proposal “{value}” got the reply “{chosen}”, because a chosen value never changes",
+                    value,
+                    chosen
+                )
+            }),
+        }
+    }
+}

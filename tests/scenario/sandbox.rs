@@ -1,0 +1,246 @@
+//! A live run grows with the playhead, its faults last until they are ended, and its status is true at every moment.
+
+mod truth;
+
+use quorate::catalogue::{PROTOCOLS, find};
+use quorate::model::{Lang, NodeId, NodeSet, Span, Time};
+use quorate::scenario::{Parameter, Scenario, from_json, from_link, read, to_json, to_link};
+use quorate::session::{Action, Edit, Intent, LiveIntent, Session, Speed, Starting};
+use quorate::sim::{Health, Progress};
+use quorate::status::{State, Status, Suggestion};
+
+/// The wall time of a frame, in ms.
+const FRAME_MS: f64 = 50.0;
+
+fn live(scenario: Scenario, at: Option<Time>) -> Session {
+    let mut session = Starting::live(scenario, at, || 0.0).finish();
+    session.apply(Action::Play);
+    settle(&mut session);
+    session
+}
+
+fn sandbox(protocol: &str) -> Session {
+    live(read(&format!("{protocol}/sandbox")).expect("a sandbox"), None)
+}
+
+fn settle(session: &mut Session) {
+    session.settle();
+    session.tick(0.0, || true);
+}
+
+/// Plays for some simulated time, or until the run stops.
+fn play(session: &mut Session, ms: u64) {
+    let until = session.frame().at + Span::ms(ms);
+    while session.playback().playing && session.frame().at < until {
+        session.tick(FRAME_MS, || true);
+    }
+}
+
+fn perform(session: &mut Session, intent: LiveIntent) {
+    session.perform(Intent::Live(intent)).expect("a valid intent");
+    settle(session);
+}
+
+fn act(session: &mut Session, edit: Edit) {
+    perform(session, LiveIntent::Act(vec![edit]));
+}
+
+fn cut_off(session: &mut Session, nodes: NodeSet) {
+    perform(session, LiveIntent::Act(session.splitting(nodes)));
+}
+
+fn set(session: &mut Session, parameter: Parameter, value: u64) {
+    session.perform(Intent::Set { parameter, value, gesture: None }).expect("a valid value");
+    settle(session);
+}
+
+fn status(session: &Session) -> &Status {
+    session.status().expect("a status")
+}
+
+fn text(session: &Session) -> String {
+    [&status(session).headline, &status(session).detail].map(|words| words.get(Lang::En)).join(" ")
+}
+
+fn leader(session: &Session) -> NodeId {
+    status(session).facts.leaders.iter().next().expect("a leader")
+}
+
+fn values(session: &Session) -> Vec<String> {
+    let operations = session.run().history().operations().iter();
+    operations.filter_map(|one| Some(one.command.op.value()?.to_string())).collect()
+}
+
+#[test]
+fn raft_has_a_leader_within_three_seconds_and_writes_consecutive_values() {
+    let mut session = sandbox("raft");
+    for _ in 0..(3_000.0 / FRAME_MS) as u32 {
+        session.tick(FRAME_MS, || true);
+    }
+    assert_eq!(status(&session).suggestion, Suggestion::Crash(Some(leader(&session))));
+    play(&mut session, 1_000);
+    assert_eq!(values(&session)[..3], ["a", "b", "c"]);
+    let plain = Session::new(Scenario::plain(session.scenario().entry, 5), None);
+    assert_eq!(values(&plain)[..3], ["a", "c", "e"]);
+}
+
+#[test]
+fn every_sandbox_works_at_every_size_and_grows_into_the_run_of_its_document() {
+    for entry in PROTOCOLS {
+        for nodes in [entry.sandbox.least_nodes.max(2), entry.sandbox.weights.len(), 9] {
+            let mut session = sandbox(entry.id);
+            perform(&mut session, LiveIntent::Nodes(nodes));
+            session.apply(Action::SetSpeed(Speed::Ratio(1.0)));
+            session.apply(Action::Play);
+            play(&mut session, 3_500);
+            let is_fine = matches!(
+                status(&session).facts.state,
+                State::Serving | State::Chosen(_) | State::Averaging(_)
+            );
+            assert!(is_fine && session.playback().playing, "{} × {nodes}: {}", entry.id, text(&session));
+            let document = to_json(&Scenario {
+                duration: Span(session.run().end().0),
+                ..Scenario::clone(session.scenario())
+            });
+            let mut whole = from_json(&document).expect("a valid document").run();
+            while whole.advance(10_000) == Progress::Running {}
+            assert_eq!(whole.trace().digest(), session.run().trace().digest(), "{}", entry.id);
+        }
+    }
+}
+
+#[test]
+fn growing_is_neither_an_edit_nor_an_undo_step() {
+    let mut session = sandbox("raft");
+    play(&mut session, 4_000);
+    session.apply(Action::Pause);
+    settle(&mut session);
+    assert_eq!((session.is_edited(), session.can_undo_redo()), (false, (false, false)));
+    assert_eq!(session.scenario().duration.0, session.frame().at.0);
+    assert_eq!(to_link(session.revision(), None), "#scenario=raft/sandbox");
+    assert!(session.run().memo().is_none(), "the recovery check needs a finished run");
+    let paused = session.frame().at;
+    session.apply(Action::Seek(Time::ms(9_000)));
+    assert_eq!(session.frame().at, paused);
+    (0..40).for_each(|_| session.apply(Action::Step(1)));
+    assert!(session.frame().at > paused + Span::ms(100) && !session.playback().playing);
+}
+
+#[test]
+fn a_crash_lasts_until_the_restart_and_an_action_after_a_rewind_replaces_the_future() {
+    let mut session = sandbox("raft");
+    play(&mut session, 500);
+    let first = leader(&session);
+    act(&mut session, Edit::Crash(first));
+    play(&mut session, 2_000);
+    assert_eq!(
+        (status(&session).facts.state, status(&session).suggestion),
+        (State::Serving, Suggestion::Restart(first))
+    );
+    act(&mut session, Edit::Recover(first));
+    play(&mut session, 200);
+    cut_off(&mut session, NodeSet::full(2));
+    let before = session.scenario().faults.clone();
+    session.apply(Action::Seek(Time::ms(1_500)));
+    act(&mut session, Edit::Pause(NodeId(4)));
+    assert_eq!(Vec::from_iter(session.scenario().faults.iter().map(|own| own.fault.until)), [None, None]);
+    play(&mut session, 2_000);
+    assert_eq!(session.frame().nodes[first.index()].health, Health::Crashed);
+    assert!(session.what_changed().is_none());
+    session.apply(Action::Undo);
+    assert_eq!(session.scenario().faults, before);
+}
+
+#[test]
+fn a_what_if_is_compared_up_to_the_playhead_and_keeps_the_live_actions_in_both_runs() {
+    let mut session = sandbox("raft");
+    play(&mut session, 500);
+    let first = leader(&session);
+    act(&mut session, Edit::Crash(first));
+    play(&mut session, 4_000);
+    let now = session.frame().at;
+    set(&mut session, Parameter::Weight(first), 5);
+    let changed = session.what_changed().expect("a comparison");
+    assert_eq!(
+        (changed.edits.len(), changed.comparison.original.end, changed.comparison.edited.end),
+        (1, now, now)
+    );
+    assert!(changed.cause.round.is_some() && !session.playback().playing && session.frame().at == now);
+    session.apply(Action::Play);
+    play(&mut session, 500);
+    assert!(session.what_changed().is_none());
+    assert!(text(&session).contains("4 of the 5 votes"), "{}", text(&session));
+    set(&mut session, Parameter::End(0), 4_000_000);
+    assert_eq!(session.scenario().faults[0].fault.until, Some(Time::ms(4_000)));
+    assert_eq!(session.what_changed().expect("a comparison").edits.len(), 1);
+}
+
+#[test]
+fn two_nodes_carry_on_against_three_in_raft_and_then_in_multi_paxos() {
+    let mut session = sandbox("raft");
+    play(&mut session, 400);
+    set(&mut session, Parameter::Weight(NodeId(0)), 3);
+    cut_off(&mut session, NodeSet::full(2));
+    for next in ["multi-paxos", "raft"] {
+        play(&mut session, 1_500);
+        assert!(
+            text(&session).contains("2 nodes (S1 and S2) carry on against 3, with 4 of 7 votes"),
+            "{}",
+            text(&session)
+        );
+        perform(&mut session, LiveIntent::Protocol(find(next).expect("a protocol")));
+        session.apply(Action::Play);
+    }
+}
+
+#[test]
+fn a_violation_pauses_the_run_and_is_not_forgotten() {
+    let mut session = sandbox("raft");
+    play(&mut session, 400);
+    set(&mut session, Parameter::Threshold(None), 2);
+    cut_off(&mut session, NodeSet::full(2));
+    play(&mut session, 5_000);
+    let violation = session.run().violations()[0].clone();
+    assert_eq!((session.playback().playing, session.frame().at), (false, violation.at));
+    assert!(text(&session).starts_with(&violation.witness.sentence(Lang::En)));
+    session.apply(Action::Play);
+    play(&mut session, 5);
+    assert!(text(&session).contains("was violated at"), "{}", text(&session));
+}
+
+#[test]
+fn a_link_opens_at_its_moment_and_starting_again_can_be_undone() {
+    let mut session = sandbox("zab");
+    play(&mut session, 600);
+    act(&mut session, Edit::Crash(NodeId(4)));
+    play(&mut session, 4_000);
+    let link = to_link(session.revision(), Some(session.frame().at)) + "&live=1";
+    let (scenario, at) = from_link(&link).expect("a valid link").expect("a scenario");
+    let opened = live(scenario, at);
+    assert_eq!((opened.frame().event, text(&opened)), (session.frame().event, text(&session)));
+    perform(&mut session, LiveIntent::StartAgain);
+    assert_eq!((session.frame().at, session.is_edited()), (Time(0), false));
+    session.apply(Action::Undo);
+    settle(&mut session);
+    assert_eq!((Some(session.frame().at), text(&session)), (at, text(&opened)));
+}
+
+#[test]
+fn a_run_stops_before_it_becomes_large() {
+    let mut session = sandbox("dynamic-voting");
+    session.apply(Action::SetSpeed(Speed::Ratio(Speed::MOST)));
+    play(&mut session, 600_000);
+    assert!(session.is_full() && !session.is_large() && !session.playback().playing);
+    perform(&mut session, LiveIntent::StartAgain);
+    assert!(!session.is_full());
+}
+
+#[test]
+fn paxos_offers_another_proposal_which_learns_the_chosen_value() {
+    let mut session = sandbox("paxos");
+    play(&mut session, 400);
+    let Suggestion::Propose(node) = status(&session).suggestion else { panic!("{}", text(&session)) };
+    act(&mut session, Edit::Write(node, Default::default(), None));
+    play(&mut session, 400);
+    assert!(text(&session).contains("“b” got the reply “a”"), "{}", text(&session));
+}

@@ -1,0 +1,159 @@
+//! Compares the status at every frame with a naive reading of the trace and the history.
+
+use super::{FRAME_MS, perform, sandbox, status, text};
+use crate::support::fuzz::{Random, fuzz};
+use quorate::catalogue::PROTOCOLS;
+use quorate::model::{Key, NodeId, NodeSet, Outcome, Span, Time};
+use quorate::session::{Action, Edit, LiveIntent, Session};
+use quorate::sim::{Detail, Health, Kind};
+use quorate::status::State;
+use quorate::verdict::ImpairmentKind;
+
+fn random_action(session: &Session, random: &mut Random) -> Vec<Edit> {
+    let nodes = &session.frame().nodes;
+    let any = NodeId::at(random.below(nodes.len()));
+    let leader = status(session).facts.leaders.iter().next().unwrap_or(any);
+    let stopped = nodes.iter().find(|node| node.health != Health::Up);
+    match random.below(9) {
+        0 => vec![Edit::Crash(leader)],
+        1 => vec![Edit::Crash(any)],
+        2 => vec![Edit::Pause(leader)],
+        3 | 4 => session.splitting([leader, any].into_iter().collect()),
+        5 => session.repairing_network(),
+        6 => Vec::from_iter(stopped.map(|node| Edit::Recover(node.id))),
+        7 => Vec::from_iter(nodes[any.index()].timer.map(|(code, _)| Edit::Timeout(any, code))),
+        _ => vec![Edit::Write(any, Key(0), None)],
+    }
+}
+
+/// The nodes that are down, and the running ones that believe that they lead.
+fn down_and_leading(session: &Session) -> (NodeSet, NodeSet) {
+    let (trace, roles) = (session.run().trace(), session.run().spec().roles);
+    let [mut down, mut paused, mut leading] = [NodeSet::EMPTY; 3];
+    for record in &trace.records()[..trace.records_until(session.frame().event)] {
+        let only = NodeSet::only(record.node);
+        let put = |set: &mut NodeSet, is_in: bool| *set = if is_in { set.or(only) } else { set.minus(only) };
+        if let Detail::Role { role, leads, .. } = record.detail() {
+            put(&mut leading, leads && roles[usize::from(role)].is_office());
+        } else if matches!(record.kind, Kind::Crash | Kind::Boot) {
+            put(&mut down, record.kind == Kind::Crash);
+            put(&mut leading, false);
+            put(&mut paused, false);
+        } else if matches!(record.kind, Kind::Pause | Kind::Resume) {
+            put(&mut paused, record.kind == Kind::Pause);
+        }
+    }
+    (down, leading.minus(paused))
+}
+
+/// Checks a moment whose state has been the same `since` some time.
+fn check(session: &Session, since: Time) -> Result<(), &'static str> {
+    let (facts, run, now) = (&status(session).facts, session.run(), session.frame().at);
+    let require = |is_true: bool, what| if is_true { Ok(()) } else { Err(what) };
+    let (down, leading) = down_and_leading(session);
+    let said_down = facts
+        .faults
+        .iter()
+        .filter_map(|fault| if let ImpairmentKind::Down(node) = fault { Some(*node) } else { None });
+    require(down == said_down.collect(), "other nodes are down")?;
+    require(leading == facts.leaders.or(facts.stale_leaders), "other nodes lead")?;
+    require(
+        facts.violation.is_some() == run.violations().iter().any(|own| own.at <= now),
+        "a violation is wrong",
+    )?;
+    let replies = run
+        .history()
+        .operations()
+        .iter()
+        .filter_map(|one| Some((one.called, one.returned.filter(|(at, ..)| *at <= now)?)));
+    let is_result =
+        |outcome| !matches!(outcome, Outcome::Unknown | Outcome::Refused) || run.spec().id == "vote";
+    let served = Vec::from_iter(replies.filter(|(_, (.., outcome))| is_result(*outcome)));
+    let mut fresh = served.iter().filter(|(called, _)| *called > since).map(|(_, (_, node, _))| *node);
+    require(fresh.clone().all(|node| !facts.stale_leaders.contains(node)), "a stale leader serves")?;
+    if let Some(sides) = facts.sides {
+        require(fresh.clone().all(|node| !sides.excluded.contains(node)), "the excluded side serves")?;
+        let is_apart =
+            |node: NodeId| sides.excluded.minus(session.frame().nodes[node.index()].unreachable).is_empty();
+        require(sides.available.iter().all(is_apart), "the sides are not apart")?;
+    }
+    match facts.state {
+        State::Serving => {
+            let last_fault = run.plan().faults.iter().map(|fault| fault.from).max();
+            let is_recent = |at: Time| Some(at) > last_fault && now - at < Span::ms(1_050);
+            require(served.iter().any(|(_, (at, ..))| is_recent(*at)), "no request has succeeded lately")
+        }
+        State::Outage(_) | State::Failing => require(fresh.next().is_none(), "a request has succeeded"),
+        State::Starting => require(leading.is_empty() && served.is_empty(), "the cluster has started"),
+        State::Chosen(value) => {
+            let mut decided = run.trace().of_kind(Kind::Decide).filter(|(_, record)| record.at() <= now);
+            require(
+                decided.any(|(_, record)| {
+                    record.decides().and_then(|(_, command)| command.op.value()) == Some(value)
+                }),
+                "it is not chosen",
+            )
+        }
+        State::Averaging(common) => {
+            let running = session.frame().nodes.iter().filter(|node| node.health == Health::Up);
+            let mut levels = Vec::from_iter(
+                running.filter_map(|node| Some((run.inspect(node.id).level? + 5_000_000) / 10_000_000)),
+            );
+            levels.dedup();
+            require(common == (levels.len() == 1).then(|| levels[0]), "the values are different ones")
+        }
+        State::Violated(index) => {
+            require(run.violations()[index].at == now && !session.playback().playing, "it has not stopped")
+        }
+        State::Unconfirmed => Ok(()),
+    }
+}
+
+/// Plays for some simulated time, and checks every frame. A status must stay for a second and a half.
+fn watch(session: &mut Session, ms: u64, log: &mut String) -> Result<(), &'static str> {
+    let until = session.frame().at + Span::ms(ms);
+    let (mut shown, mut since, mut wall_ms) = (String::new(), Time(0), f64::MAX);
+    while session.frame().at < until {
+        if text(session) != shown {
+            *log += &format!("{:>6.0} {}\n", session.frame().at.as_ms(), text(session));
+            if wall_ms < 1_500.0 && session.playback().playing {
+                return Err("the status has changed too soon");
+            }
+            wall_ms = if shown.is_empty() || !session.playback().playing { f64::MAX } else { 0.0 };
+            (shown, since) = (text(session), session.frame().at);
+        }
+        check(session, since)?;
+        session.apply(Action::Play);
+        session.tick(FRAME_MS, || true);
+        wall_ms += FRAME_MS;
+    }
+    Ok(())
+}
+
+#[test]
+fn five_random_actions_leave_the_status_of_every_protocol_true_and_readable() {
+    fuzz(
+        3,
+        |_| String::new(),
+        |_, random| {
+            let mut failures = Vec::new();
+            for entry in PROTOCOLS {
+                let (mut session, mut log) = (sandbox(entry.id), format!("{}\n", entry.id));
+                let mut result = watch(&mut session, 100 + random.below(600) as u64, &mut log);
+                for _ in 0..5 {
+                    let action = std::iter::repeat_with(|| random_action(&session, random))
+                        .find(|edits| !edits.is_empty());
+                    result = result.and_then(|()| {
+                        log += &format!("{action:?}\n");
+                        perform(&mut session, LiveIntent::Act(action.expect("an action")));
+                        watch(&mut session, 20 + random.below(1_400) as u64, &mut log)
+                    });
+                }
+                println!("{log}");
+                failures
+                    .extend(result.err().map(|why| format!("{log}at {}: {why}", session.frame().at.as_ms())));
+            }
+            assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+        },
+    );
+}
