@@ -5,12 +5,11 @@ import { DRAGGED, FIFTEEN, SEVEN } from "./scenarios.mjs";
 import { answers, covered, framesOf, scripts, tasks } from "./trace.mjs";
 import { key, open, traced, visit } from "./visit.mjs";
 
-async function play(title, address, { times, seconds }) {
+async function play(title, address, { times, seconds }, keys = ["-", " "]) {
   const { page } = await visit(times);
   await open(page, address);
   // At a fixed speed: the narrator would hold the picture still for most of the time.
-  await key(page, "-");
-  await key(page, " ");
+  for (const name of keys) await key(page, name);
   // What V8 has not optimized yet is not what a person sees most.
   await page.waitForTimeout(2_000);
   const events = await traced(page, () => page.waitForTimeout(seconds * 1e3));
@@ -26,6 +25,13 @@ async function play(title, address, { times, seconds }) {
 export async function playing(options) {
   await play("7 nodes", SEVEN, options);
   await play("15 nodes", FIFTEEN, options);
+}
+
+/** A frame of the sandbox must cost as much near its size limit as at the start. */
+export async function sandbox(options) {
+  for (const seconds of [5, 200]) {
+    await play(`the sandbox at ${seconds} s`, new URL(`#live=1&t=${seconds * 1e3}`, SEVEN).href, options, []);
+  }
 }
 
 export async function dragging({ times }) {

@@ -24,6 +24,7 @@ mod host;
 mod inspector;
 mod lesson;
 mod platform;
+mod sandbox;
 mod script;
 mod setup;
 mod shell;

@@ -57,6 +57,7 @@ crate::words::words! {
     ISOLATE: "Isolate";
     REJOIN: "Reconnect";
     CROSS: "Move to the other side";
+    TIME_OUT: "Time out now";
     FIRE: "Fire timer: {timer}";
     WRITE: "Write";
     READ: "Read";

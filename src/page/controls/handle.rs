@@ -126,7 +126,11 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
     let onpointerdown = {
         let (host, drag, take, outlasted) = (host.clone(), drag.clone(), take.clone(), outlasted.clone());
         move |event: PointerEvent| {
-            let Some((value, _)) = state(&host, parameter).filter(|_| event.button() == 0) else { return };
+            if event.button() != 0 {
+                return;
+            }
+            host.suspend(true);
+            let Some((value, _)) = state(&host, parameter) else { return };
             event.stop_propagation();
             capture(&event);
             outlasted.set(outlasts(&host, parameter));
@@ -154,6 +158,7 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
         Callback::from(move |_: PointerEvent| {
             let Some(drag) = drag.take() else { return };
             host.handle(parameter, false);
+            host.suspend(false);
             if drag.moved && !drag.held.2 && !outlasted.get() && outlasts(&host, parameter) {
                 host.notify(words::OUTLASTS.get(host.lang()));
             }
@@ -168,8 +173,10 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
                 (None, true) => return,
                 (_, false) => parameter,
             };
+            let Some(is_up) = arrow(&event) else { return };
+            host.suspend(true);
             // The state is read now, as the result of the last key may not be rendered yet.
-            let Some((is_up, (value, _))) = arrow(&event).zip(state(&host, moved)) else { return };
+            let Some((value, _)) = state(&host, moved) else { return };
             event.prevent_default();
             event.stop_propagation();
             let step = if parameter.fault().is_some() { KEY_STEP } else { 1 };

@@ -35,10 +35,15 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
     }
 }
 
+/// Whether a link opens at the present moment by default.
+fn is_about_moment(session: &Session) -> bool {
+    links::has_original(session) || session.is_live()
+}
+
 #[component]
 fn ShareBody(props: &ShareProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
-    let at_moment = use_state(|| host.read(links::has_original));
+    let at_moment = use_state(|| host.read(is_about_moment));
     let has_document = !host.read(Session::plays_recording);
     let (link, at, name) = host.read(|session| {
         let at = session.frame().at;
@@ -61,7 +66,7 @@ fn ShareBody(props: &ShareProps) -> Html {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
             let link =
-                host.read(|session| links::link(&host, session, links::has_original(session).then_some(at)));
+                host.read(|session| links::link(&host, session, is_about_moment(session).then_some(at)));
             links::save_page(&host, link, name.to_owned());
         })
     };

@@ -60,6 +60,7 @@ pub(crate) fn strip_in(fragment: &str) -> Option<Parameter> {
 pub(crate) fn has_original(session: &Session) -> bool {
     let (scenario, opened) = (session.scenario(), session.opened());
     session.is_edited()
+        && !session.is_live()
         && session.goal().or(session.recorded()).is_none()
         && scenario.story.is_empty()
         && scenario.handout.is_none()
@@ -88,7 +89,12 @@ pub(crate) fn link_with_original(host: &Host, scenario: &Rc<Scenario>, original:
 /// The link to the open scenario, without a moment, a mode or a goal.
 pub(crate) fn link_to_open(host: &Host, session: &Session) -> String {
     let write = if has_original(session) { link_with_original } else { link_to };
-    write(host, session.scenario(), session.origin())
+    write(host, session.revision(), session.origin()) + live_field(session.is_live())
+}
+
+/// The field of a link that makes its run live, or nothing.
+pub(crate) const fn live_field(is_live: bool) -> &'static str {
+    if is_live { "&live=1" } else { "" }
 }
 
 /// The end of a link that continues a goal. It includes the lesson if the scenario is a changed copy of it.
@@ -106,7 +112,7 @@ pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
     let link = link_to_open(host, session) + &of_moment(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
     // A link opens in the view in which it was made. Without its story, a run would open with the details.
-    let is_untold = Mode::of_link(session.scenario()) == Mode::Workbench;
+    let is_untold = Mode::of_link(session.scenario()) == Mode::Workbench && !session.is_live();
     let open = match (host.is_told(), is_untold) {
         (true, true) => "&open=watch",
         // An author's link is for the lesson's readers.

@@ -26,7 +26,7 @@ use crate::host::mode::Mode;
 use crate::words::{self, number, say};
 use quorate::model::{Lang, NodeId};
 use quorate::scenario::{Scenario, View, Words};
-use quorate::session::{Action, Changed, Intent, Session};
+use quorate::session::{Action, Changed, Intent, LiveIntent, Session};
 use quorate::sim::{Cluster, Frame};
 use quorate::tell::Reader;
 use quorate::view::{Caption, Told};
@@ -207,6 +207,13 @@ impl Host {
         self.perform(Intent::Act(action));
     }
 
+    /// See [`Session::suspend`].
+    pub(crate) fn suspend(&self, begins: bool) {
+        if self.read(Session::is_live) {
+            self.perform(Intent::Live(LiveIntent::Suspend(begins)));
+        }
+    }
+
     /// Carries out the waiting intents. If the session is being read, they are carried out after that.
     fn catch_up(&self) {
         if self.inner.waiting.borrow().is_empty() {
@@ -224,6 +231,9 @@ impl Host {
             }
             let change = if let Intent::Act(action) = intent {
                 session.steer(action).map(Intent::Act)
+            } else if let Intent::Live(LiveIntent::Suspend(begins)) = intent {
+                session.suspend(begins);
+                None
             } else {
                 Some(intent)
             };

@@ -34,9 +34,9 @@ impl Mode {
         Self::ALL.into_iter().find(|mode| mode.name() == name)
     }
 
-    /// The mode if the address does not name one: a story, a table and an exercise are told.
+    /// The mode if the address does not name one: a story, a table, an exercise and a live run are told.
     pub(crate) fn usual(session: &Session) -> Self {
-        let is_untold = session.origin().story.is_empty() && !has_table(session);
+        let is_untold = session.origin().story.is_empty() && !has_table(session) && !session.is_live();
         if is_untold && !is_exercise(session.scenario()) { Self::Workbench } else { Self::Watch }
     }
 

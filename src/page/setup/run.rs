@@ -44,7 +44,7 @@ pub(super) fn Run(props: &PartProps) -> Html {
     let text = words::span(length);
     let body = html! {
         <>
-            { row(words::LENGTH.get(lang), text.clone(), html! {
+            { (!props.host.read(quorate::session::Session::is_live)).then(|| row(words::LENGTH.get(lang), text.clone(), html! {
                 <Slider
                     host={props.host.clone()}
                     label={words::LENGTH.get(lang)}
@@ -53,7 +53,7 @@ pub(super) fn Run(props: &PartProps) -> Html {
                     {text}
                     on_change={slide}
                 />
-            }) }
+            })) }
             <div class="row">
                 <span class="row-label">{ words::SEED.get(lang) }</span>
                 <span class="row-control">

@@ -36,6 +36,7 @@ struct Open {
     at: Time,
     /// Whether its link carries the original.
     has_original: bool,
+    is_live: bool,
     /// The mode, if it is not the usual one.
     mode: Option<Mode>,
     /// The beat of the goal that the reader is trying to reach.
@@ -48,17 +49,24 @@ struct Open {
 
 impl Open {
     fn of(session: &Session, mode: Mode) -> Self {
-        let (scenario, original) = (Rc::clone(session.scenario()), Rc::clone(session.origin()));
+        let (scenario, original) = (Rc::clone(session.revision()), Rc::clone(session.origin()));
         // Elsewhere the link opens in the usual mode of the changed scenario, which may have lost its story.
-        let there = Mode::of_link(&scenario);
+        let there = if session.is_live() { Mode::Watch } else { Mode::of_link(&scenario) };
         let mode = Some(mode).filter(|mode| (*mode, *mode) != (Mode::usual(session), there));
         let opened = Rc::clone(session.opened());
         let (goal, recorded) = (session.goal(), session.recorded());
+        // A sandbox that has only been watched starts afresh on the next visit.
+        let is_untouched = session.is_live()
+            && !session.is_edited()
+            && scenario.faults.is_empty()
+            && scenario.interventions.is_empty();
+        let at = if is_untouched { scenario.start } else { session.wanted() };
         Self {
             scenario,
             original,
             opened,
-            at: session.wanted(),
+            at,
+            is_live: session.is_live(),
             has_original: links::has_original(session),
             mode,
             goal,
@@ -94,6 +102,7 @@ impl Open {
         let Self { scenario, original, at, mode, goal, recorded, .. } = self;
         let write = if self.has_original { links::link_with_original } else { link_to };
         let mut link = write(host, scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
+        link.push_str(links::live_field(self.is_live));
         if let Some(mode) = mode {
             link.push_str(&format!("&open={}", mode.name()));
         }
@@ -144,7 +153,13 @@ impl Address {
             return false;
         }
         self.open = open;
-        self.is_behind()
+        // The bare address already names the first sandbox.
+        let is_bare = self.written.is_none()
+            && self.seen.is_empty()
+            && session.is_live()
+            && !session.is_edited()
+            && mode == Mode::Watch;
+        self.is_behind() && !is_bare
     }
 
     fn is_behind(&self) -> bool {

@@ -32,7 +32,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The rest of the page is fetched this long after the first picture, in ms.
-const AHEAD_MS: i32 = 1_500;
+const AHEAD_MS: i32 = 200;
 /// Time before fetching is tried again after a failure, in ms.
 const AGAIN_MS: i32 = 30_000;
 
@@ -51,7 +51,7 @@ pub fn run() {
         }
         match rest::rest() {
             Some(rest) => (rest.begin)(root),
-            None => render(root, Page::default(), opening::first()),
+            None => render(root, Page::default(), opening::sandbox()),
         }
     });
 }
@@ -327,7 +327,10 @@ impl Component for App {
                 self.frames.request();
                 return false;
             }
-            Msg::Close => self.shown = None,
+            Msg::Close => {
+                self.shown = None;
+                self.host.suspend(false);
+            }
             Msg::Mode(mode) if mode != Mode::Workbench && !self.asked.embed => self.see(mode),
             Msg::Lang(lang) => {
                 self.host.set_lang(lang);

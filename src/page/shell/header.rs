@@ -5,6 +5,7 @@ use crate::class::words::HAND_IN;
 use crate::controls::{LangButton, Menu};
 use crate::host::mode::Mode;
 use crate::host::{PanelProps, Shown, Step};
+use crate::sandbox;
 use crate::watch::Veil;
 use crate::words::{self, in_a_minute, title};
 use quorate::model::Lang;
@@ -52,10 +53,23 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
     // A handout is handed in instead.
     let (share, shown) =
         if is_handout { (HAND_IN, Shown::Class(Step::HandIn)) } else { (words::SHARE, Shown::Share) };
+    // The Details view has its own controls for the protocol and the nodes.
+    let pickers = sandbox::cluster_pickers(host, lang).filter(|_| !is_open);
+    let subject = pickers.unwrap_or_else(|| html! { <p title={title.clone()}>{ &title }</p> });
+    let to_sandbox = {
+        let host = host.clone();
+        move |_| {
+            sandbox::open(&host, host.read(|session| session.scenario().entry));
+            crate::platform::dom::focus_soon("live-toggle".to_owned());
+        }
+    };
     html! {
         <header class="top">
-            <div class="top-title"><h1>{ words::APP.get(lang) }</h1><p title={title.clone()}>{ &title }</p></div>
+            <div class="top-title"><h1>{ words::APP.get(lang) }</h1>{ subject }</div>
             <div class="top-status">{ status }</div>
+            if !host.read(Session::is_live) {
+                <button class="btn quiet" type="button" onclick={to_sandbox}>{ words::SANDBOX.get(lang) }</button>
+            }
             <button class="btn quiet" type="button" onclick={host.shows(Shown::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
             <Menu id={TOOLS} name={words::TOOLS.get(lang)} class="btn quiet" {on_open}>{ tools }</Menu>
             if mode == Mode::Present {

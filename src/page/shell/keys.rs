@@ -75,7 +75,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     }
     let steers = within("[role=tab], [role=slider], summary");
     let clicks = within("button, a, summary, input, [role=button], [role=switch]");
-    let tells = mode != Mode::Workbench;
+    let tells = mode != Mode::Workbench && !host.read(Session::is_live);
     match key.as_str() {
         // An embedded page stays in the mode that the surrounding page has chosen.
         "1" | "2" | "3" if host.is_embedded() => Asked::Nothing,
@@ -109,7 +109,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
         "p" => act(host, Action::Jump(-1)),
         "Home" if !steers => act(host, Action::Seek(Time(0))),
         "End" if !steers => {
-            let end = host.read(|session| session.run().end());
+            let end = host.read(Session::end);
             act(host, Action::Seek(end))
         }
         "l" if mode == Mode::Workbench => Asked::Lesson,

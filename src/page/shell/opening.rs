@@ -1,5 +1,5 @@
-//! Decides what is open at the start: the scenario in the address, the one open last time, or the first of
-//! the gallery.
+//! Decides what is open at the start: the scenario in the address, the one open last time, or the first
+//! protocol's sandbox.
 
 use crate::host::mode::field;
 use crate::host::storage::{self, Kept};
@@ -10,7 +10,7 @@ use crate::words::{self, say};
 use quorate::catalogue::PROTOCOLS;
 use quorate::class::original_of;
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{Refusal, Scenario, from_link, names_original, original_in, read};
+use quorate::scenario::{Refusal, Scenario, from_link, is_live_link, names_original, original_in, read};
 use quorate::session::{Action, Session, Starting};
 
 /// A scenario, and the moment at which it is opened.
@@ -25,28 +25,47 @@ pub(crate) struct Opened {
 }
 
 /// Opens a session. A short run is complete at once, as an embed that is out of sight gets no animation frames.
-fn start((scenario, at): Found) -> Session {
-    let mut starting = Starting::new(scenario, at, dom::now_ms);
+fn start((scenario, at): Found, is_live: bool) -> Session {
+    let mut starting = if is_live {
+        Starting::live(scenario, at, dom::now_ms)
+    } else {
+        Starting::new(scenario, at, dom::now_ms)
+    };
     while starting.advance() {}
-    starting.finish()
+    let mut session = starting.finish();
+    play_if_live(&mut session);
+    session
 }
 
-/// Whether neither the address nor an earlier visit names a scenario, so that the [`first`] one is opened.
+/// Starts a live run that has just been opened, unless reduced motion is preferred.
+pub(crate) fn play_if_live(session: &mut Session) {
+    if session.is_live() && !dom::reduced_motion() {
+        session.steer(Action::Play);
+    }
+}
+
+/// Whether neither the address nor an earlier visit names a scenario, so that the [`sandbox`] is opened. A playground for
+/// a third-party protocol opens its author's first scenario instead.
 pub(crate) fn is_first_visit() -> bool {
-    dom::fragment().is_empty() && !storage::has_session()
+    dom::fragment().is_empty() && !storage::has_session() && PROTOCOLS[0].guest_path().is_none()
+}
+
+/// The sandbox of the first protocol.
+pub(crate) fn sandbox() -> Opened {
+    Opened { session: start((Scenario::sandbox(&PROTOCOLS[0]), None), true), asked: false, complaint: None }
 }
 
 /// The first scenario of the gallery.
-pub(crate) fn first() -> Opened {
+fn first() -> Opened {
     let entry = PROTOCOLS.first().expect("the catalogue has a protocol");
     let known = entry.scenarios.first().and_then(|(id, _)| read(id));
     let scenario = known.unwrap_or_else(|| Scenario::plain(entry, 5));
-    Opened { session: start((scenario, None)), asked: false, complaint: None }
+    Opened { session: start((scenario, None), false), asked: false, complaint: None }
 }
 
 /// Opens the scenario in an address that [has no original](has_original).
 pub(crate) fn without_original(found: Found) -> Opened {
-    Opened { session: start(found), asked: true, complaint: None }
+    Opened { session: start(found, is_live_link(&dom::fragment())), asked: true, complaint: None }
 }
 
 /// Whether the address names an original, or the lesson of a goal.
@@ -74,7 +93,7 @@ pub(crate) fn complaint_about_original(lang: Lang) -> Option<String> {
 
 /// Continues the goal, or the recording of its solution, that an address names.
 pub(crate) fn task(fragment: &str) -> Option<Action> {
-    let beat = |name| field(fragment, name)?.parse().ok();
+    let beat = |name| field(fragment, name).filter(|_| !is_live_link(fragment))?.parse().ok();
     beat("goal").map(Action::Try).or_else(|| beat("record").map(Action::RecordOn))
 }
 
@@ -102,24 +121,22 @@ pub(crate) fn withheld(
 /// The session at the start, given what the address names. It fails if a script's interpreter cannot be fetched: opening
 /// something else would replace the address.
 pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Result<Opened, Text> {
-    let resumed =
-        async |found: Found, original: Option<Box<Scenario>>, task: Option<Action>, asked, complaint| {
-            if waits(&found.0, original.as_deref()) {
-                script::fetch().await?;
-            }
-            let mut session = start(found);
-            original.map(Action::MadeFrom).into_iter().chain(task).for_each(|action| session.apply(action));
-            Ok(Opened { session, asked, complaint })
-        };
+    let resumed = async |found: Found, original: Option<Box<Scenario>>, link: &str, asked, complaint| {
+        if waits(&found.0, original.as_deref()) {
+            script::fetch().await?;
+        }
+        let mut session = start(found, is_live_link(link));
+        original.map(Action::MadeFrom).into_iter().chain(task(link)).for_each(|action| session.apply(action));
+        Ok(Opened { session, asked, complaint })
+    };
     let mut complaint = None;
     match named {
         Ok(Some(found)) => {
             let original = original();
             if let Some(blank) = withheld(&found.0, original.as_deref(), &Students::default(), lang) {
-                return resumed((blank, None), None, None, false, None).await;
+                return resumed((blank, None), None, "", false, None).await;
             }
-            return resumed(found, original, task(&dom::fragment()), true, complaint_about_original(lang))
-                .await;
+            return resumed(found, original, &dom::fragment(), true, complaint_about_original(lang)).await;
         }
         Ok(None) => {}
         Err(refusal) => complaint = Some(say(words::NOT_OPENED, lang, &[("why", &refusal.sentence(lang))])),
@@ -129,10 +146,10 @@ pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -
             let original = made_from(&link, &kept);
             // The next visitor may be another student.
             if let Some(copy) = signed(&found.0, original.as_deref()) {
-                return resumed((script::homework::blank(copy, lang), None), None, None, false, complaint)
+                return resumed((script::homework::blank(copy, lang), None), None, "", false, complaint)
                     .await;
             }
-            return resumed(found, original, task(&link), false, complaint).await;
+            return resumed(found, original, &link, false, complaint).await;
         }
         Some(Kept { found: Err(refusal), .. }) => {
             storage::forget_session();

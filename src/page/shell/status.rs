@@ -49,6 +49,7 @@ fn progress(session: &Session, lang: Lang) -> Html {
             let percent = format!("{:.0}", part * 100.0);
             html! { <span class="pill computing">{ say(words::COMPUTING, lang, &[("n", &percent)]) }</span> }
         }
+        None if session.is_full() => html! { <span class="pill later">{ words::RUN_FULL.get(lang) }</span> },
         None if session.is_cut_short() => {
             let at = words::moment(session.run().computed());
             let text = say(words::CUT_SHORT, lang, &[("at", &at)]);

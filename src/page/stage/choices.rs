@@ -5,7 +5,7 @@ use crate::canvas::words;
 use crate::host::{Host, Parting};
 use crate::words::{say, span};
 use quorate::model::{FOLLOW, Key, Lang, NodeId, NodeSet, PROMOTE, Span, Text, Time};
-use quorate::session::{Action, Edit, Lab, Session, Touch};
+use quorate::session::{Action, Edit, Intent, Lab, LiveIntent, Session, Touch};
 use quorate::sim::{Delay, Fault, FaultKind, Flight, Health, Intervention, MessageName, NodeFrame};
 
 /// The additional delay of a link that is slowed down.
@@ -22,6 +22,9 @@ pub(crate) fn part(host: &Host, parting: Parting) {
 
 /// Makes edits that are undone together.
 pub(super) fn apply(host: &Host, edits: Vec<Edit>) {
+    if host.read(Session::is_live) {
+        return host.perform(Intent::Live(LiveIntent::Act(edits)));
+    }
     let gesture = host.gesture();
     edits.into_iter().for_each(|edit| host.act(Action::Edit(edit, Some(gesture))));
 }
@@ -67,6 +70,9 @@ impl<'a> Choices<'a> {
     /// The choices for a node; `sides` are those of the partition on show.
     pub(super) fn node(&mut self, node: &NodeFrame, sides: &[NodeSet]) {
         let (id, frame, run) = (node.id, self.lab.frame(), self.lab.run());
+        let commands =
+            [PROMOTE, FOLLOW].map(|name| run.spec().timer(name).filter(|_| self.lab.layout().promotes));
+        let running = node.timer.map(|(code, _)| code).filter(|code| !commands.contains(&Some(*code)));
         match node.health {
             Health::Crashed => self.fault(words::RESTART, vec![Edit::Recover(id)], false),
             Health::Paused => {
@@ -75,6 +81,9 @@ impl<'a> Choices<'a> {
             }
             Health::Up => {
                 self.fault(words::CRASH, vec![Edit::Crash(id)], true);
+                if let Some(code) = running {
+                    self.by_hand(words::TIME_OUT, Edit::Timeout(id, code), false);
+                }
                 self.fault(words::PAUSE_NODE, vec![Edit::Pause(id)], true);
                 // A pause of a node that runs is one of its agent.
                 let pauses =
@@ -100,7 +109,7 @@ impl<'a> Choices<'a> {
             return;
         }
         let (spec, is_server) = (run.spec(), run.inspect(id).log.is_some());
-        let commands = [PROMOTE, FOLLOW].map(|name| spec.timer(name).filter(|_| self.lab.layout().promotes));
+
         let is_replaced = frame.nodes.iter().any(|other| other.leads && other.epoch > node.epoch);
         for (code, (text, is_useful)) in
             commands.into_iter().zip([(words::PROMOTE, !node.leads), (words::FOLLOW, is_replaced)])
@@ -115,11 +124,10 @@ impl<'a> Choices<'a> {
         if has_sent && self.session.may_edit("by_hand") {
             self.fault(words::CRASH_UNSENT, vec![Edit::CrashUnsent(id)], true);
         }
-        for (timer, code) in spec
-            .timers
-            .iter()
-            .zip(0..)
-            .filter(|(timer, code)| timer.shown && !commands.contains(&Some(*code)))
+        for (timer, code) in
+            spec.timers.iter().zip(0..).filter(|(timer, code)| {
+                timer.shown && running != Some(*code) && !commands.contains(&Some(*code))
+            })
         {
             let text = say(words::FIRE, self.lang, &[("timer", timer.label.get(self.lang))]);
             self.offer("by_hand", text, vec![Edit::Timeout(id, code)], false);

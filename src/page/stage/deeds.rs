@@ -36,7 +36,7 @@ struct Counted {
 pub(crate) fn DeedStrip(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (now, end) = host.read(|session| (session.frame().at, Time(session.scenario().duration.0.max(1))));
+    let (now, end) = host.read(|session| (session.frame().at, session.end().max(Time(1))));
     let length = length(end);
     let known = use_mut_ref(|| [None::<Counted>, None]);
     // While runs are being computed the old ones stay on show, and so do their outcomes.

@@ -76,6 +76,11 @@ pub(super) fn lab(session: &Session, side: Side) -> &Lab {
     session.lab(side).unwrap_or_else(|| session.focused())
 }
 
+/// Whether the weights make a difference, as votes or as initial values.
+pub(super) fn has_weights(lab: &Lab) -> bool {
+    quorate::view::weights_matter(lab.run().spec(), lab.layout()) || lab.layout().has_numbers
+}
+
 impl Live {
     pub(super) fn new(
         &StageProps { side, told, is_figure, shows_overlap, is_presented, .. }: &StageProps,
@@ -170,7 +175,8 @@ impl Live {
         (sight.down, sight.clocks, sight.excerpt) = (self.down, self.clocks, self.excerpt);
         (sight.is_figure, sight.shows_overlap) = (self.is_figure, self.shows_overlap);
         sight.shows_voters |= self.is_presented || self.narrates_votes;
-        sight.has_steppers = !self.is_figure && !self.has_votes && session.may_edit("weights");
+        sight.has_steppers =
+            !self.is_figure && !self.has_votes && session.may_edit("weights") && has_weights(lab);
         (sight.has_votes_beside, sight.has_logs_beside) = (self.has_votes, self.has_logs_beside);
         if self.story.event == lab.frame().event {
             (sight.shown, sight.violation) = (self.story.shown, self.story.violation);

@@ -57,6 +57,9 @@ pub(crate) struct StageProps {
     /// Whether that figure is about the overlap of two quorums.
     #[prop_or_default]
     pub(crate) shows_overlap: bool,
+    /// The playback buttons, if they stand in the bar below the diagram.
+    #[prop_or_default]
+    pub(crate) controls: Option<Html>,
 }
 
 /// The voters and the hue of the round that is selected in the Sequence view, for the votes bar.
@@ -114,8 +117,15 @@ impl Hands {
     }
 
     fn weigh(&self, node: NodeId, more: bool) {
-        let weight =
-            self.host.read(|session| session.focused().scenario().weights.get(node.index()).copied());
+        let weight = self.host.read(|session| {
+            session
+                .focused()
+                .scenario()
+                .weights
+                .get(node.index())
+                .copied()
+                .filter(|_| live::has_weights(session.focused()))
+        });
         // A cluster's votes are changed beside its table.
         let has_table =
             self.live.borrow().told && self.host.read(|session| session.scenario().cluster.is_some());
@@ -128,7 +138,7 @@ impl Hands {
     fn ask(&self, open: Open) {
         let (host, told) = (&self.host, self.live.borrow().told);
         if told || !matches!(open.about, Target::Node(_)) {
-            host.act(Action::Pause);
+            if host.read(Session::is_live) { host.suspend(true) } else { host.act(Action::Pause) }
         }
         let (selection, topic) = match open.about {
             Target::Node(node) => (Selection::Node(node), Some(Topic::Node(node))),
@@ -215,11 +225,22 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         };
         let area =
             open.as_ref().map(|open| open.about).filter(stays).and_then(|about| live.area(session, about));
-        let is_fresh = live.sentence.is_fresh(session, side) && !is_playing;
+        let is_fresh = live.sentence.is_fresh(session, side) && !is_playing && !session.is_live();
         (chosen, area, is_fresh, is_playing, session.reply(side, lang).unwrap_or_default())
     });
     if open.is_some() && area.is_none() {
         open.set(None);
+    }
+    {
+        let host = host.clone();
+        // A live run continues when the menu closes, in whatever way.
+        use_effect_with(open.is_some(), move |&is_open| {
+            move || {
+                if is_open {
+                    host.suspend(false);
+                }
+            }
+        });
     }
     let close = {
         let (open, host) = (open.clone(), host.clone());
@@ -313,6 +334,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             </div>
             <div class="pic-bar" hidden={props.is_figure}>
                 if !told { <p class="pic-reply" role="status">{ host.named(&reply) }</p> }
+                { props.controls.clone() }
                 { bar }
             </div>
             if !told { { host.read(|session| live.sentence.view(host, session, side, is_fresh, lang)) } }

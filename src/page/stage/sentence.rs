@@ -43,7 +43,10 @@ impl Sentence {
         let (frame, playing) = (lab.frame(), session.playback().playing);
         let now = dom::now_ms();
         let fresh = self.is_fresh(session, side);
-        let narrated = playing && session.playback().speed == Speed::Auto && side == session.focus();
+        let narrated = playing
+            && session.playback().speed == Speed::Auto
+            && side == session.focus()
+            && !session.is_live();
         if playing && !narrated && self.said.2 == lang {
             let held =
                 if self.caption.mood == Mood::Gathering { COUNT_MS } else { reading_ms(&self.caption.text) };

@@ -57,6 +57,8 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
             Html::default(),
         ),
     };
+    // The panel of a live run says what to try.
+    let how = how.filter(|_| !(live.borrow().told && host.read(quorate::session::Session::is_live)));
     let [long, short] = how.map(|how| how.map(|text| text.get(lang))).unwrap_or_default();
     html! {
         if !is_hidden {

@@ -225,7 +225,13 @@ pub(super) fn stuck_name(name: &str, at: Time, lang: Lang) -> String {
 }
 
 /// The windows of all faults of a scenario.
-pub(super) fn marks(host: &Host, scenario: &Scenario, lanes: &Lanes, lang: Lang) -> Vec<WindowMark> {
+pub(super) fn marks(
+    host: &Host,
+    scenario: &Scenario,
+    end: Time,
+    lanes: &Lanes,
+    lang: Lang,
+) -> Vec<WindowMark> {
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
     let named = |mark: WindowMark| {
         let manner = scenario.manner(&scenario.faults[mark.place].fault);
@@ -233,7 +239,7 @@ pub(super) fn marks(host: &Host, scenario: &Scenario, lanes: &Lanes, lang: Lang)
             .map_or_else(|| host.named(&mark.label), |text| text.get(lang).to_owned());
         WindowMark { name: host.fault_name(&mark.name, manner, lang), label, ..mark }
     };
-    quorate::view::windows(faults, lanes, Time(scenario.duration.0), lang).into_iter().map(named).collect()
+    quorate::view::windows(faults, lanes, end, lang).into_iter().map(named).collect()
 }
 
 /// Removes what has the focus from the timeline. The playhead takes the focus.

@@ -2,6 +2,7 @@
 //! is allowed. Its height comes from CSS, and does not depend on the run.
 
 use super::faults::{PlannedFault, Window, times};
+use super::recent;
 use crate::canvas::shapes::{element, elements};
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
@@ -13,6 +14,7 @@ use quorate::draw::{Shape, label_room, pane_label, round};
 use quorate::explain::impairment;
 use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
+use quorate::sim::Fault;
 use quorate::verdict::{Impairment, RunSummary};
 use quorate::view::{Lanes, Pane, WindowMark};
 use std::rc::Rc;
@@ -63,10 +65,11 @@ pub(super) fn row_label(text: &str, y: f64, lanes: &Lanes) -> Shape {
     Shape::words("row-name", (lanes.left - 10.0 * lanes.scale, y), text).with("aria-hidden", "true")
 }
 
-fn axis(lanes: &Lanes, top: f64, bottom: f64) -> Vec<Shape> {
+fn axis(lanes: &Lanes, until: Time, top: f64, bottom: f64) -> Vec<Shape> {
     let ticks = lanes
         .ticks()
         .into_iter()
+        .filter(|tick| tick.x <= lanes.x(until) + 0.5)
         .filter(|tick| tick.x + label_room(&tick.label, lanes.scale) - 18.0 <= lanes.width);
     let tick = |tick: quorate::view::Tick| {
         let line = Shape::path("", format!("M{} {}V{}", round(tick.x), round(top), round(bottom)));
@@ -85,13 +88,22 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     let scale = (height / HEIGHTS.iter().sum::<f64>()).max(1.0);
     let [above, outcomes, below] = HEIGHTS.map(|height| height * scale);
     let outcomes = if height < above + outcomes { 0.0 } else { outcomes };
-    let (held, shown) = (use_mut_ref(|| false), use_mut_ref(|| Time(0)));
+    let (held, shown) = (use_mut_ref(|| false), use_mut_ref(|| (0.0, 0.0)));
     // The axis stays as it is under a pointer.
-    if !*held.borrow() && !host.handled().is_dragged.get() || *shown.borrow() == Time(0) {
-        shown.replace(host.read(active_until));
+    if !*held.borrow() && !host.handled().is_dragged.get() || shown.borrow().1 == 0.0 {
+        shown.replace_with(|shown| {
+            host.read(|session| {
+                if session.is_live() {
+                    recent::window(*shown, session.frame().at, width)
+                } else {
+                    (0.0, active_until(session).0 as f64)
+                }
+            })
+        });
     }
-    let end = host.read(|session| session.run().end());
-    let plain = Lanes::new(width, 1.0, 1, (0.0, shown.borrow().0 as f64), scale);
+    let (end, is_live, known) =
+        host.read(|session| (session.end(), session.is_live(), recent::known_until(session)));
+    let plain = Lanes::new(width, 1.0, 1, *shown.borrow(), scale);
     let lanes =
         Lanes { left: if width < 560.0 { 10.0 } else { LABELS * scale }, right: 10.0, scale, ..plain };
     {
@@ -100,7 +112,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         use_effect_with((host, lanes), move |(host, lanes)| {
             let lanes = *lanes;
             let painter = move |session: &Session| {
-                let x = lanes.x(session.frame().at.min(lanes.end()));
+                let x = lanes.x(session.frame().at.clamp(lanes.begin(), lanes.end()));
                 dom::set_property(&head, "transform", &format!("translateX({x:.1}px)"));
             };
             let guard = host.on_paint(Rc::new(painter));
@@ -113,16 +125,30 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
         (session.frame().at, has_lied || scenario.interventions.iter().any(is_own))
     });
-    let (top, lines) = (above + outcomes, scenario.faults.len().min(LINES) as f64);
+    // A live run may have many faults, of which only the recent ones need a line.
+    let is_listed = |fault: &Fault| {
+        !is_live || fault.from <= known && fault.until.is_none_or(|until| until >= lanes.begin())
+    };
+    let dragged = host
+        .handled()
+        .parameter
+        .get()
+        .filter(|_| host.handled().is_dragged.get())
+        .and_then(|parameter| parameter.fault());
+    let listed = Vec::from_iter(
+        (0..scenario.faults.len())
+            .filter(|index| dragged == Some(*index) || is_listed(&scenario.faults[*index].fault)),
+    );
+    let (top, lines) = (above + outcomes, listed.len().min(LINES) as f64);
     let row = (below / (lines + f64::from(has_pins))).min(LINE * scale);
-    let windows = host.read(|session| windows(host, session, &lanes, (top, row), *movable, lang));
-    let mut ground = axis(&lanes, above, height);
+    let windows = host.read(|session| windows(host, session, &listed, &lanes, (top, row), *movable, lang));
+    let mut ground = axis(&lanes, end, above, height);
     ground.push(row_label(text!("Faults").get(lang), top + row / 2.0, &lanes));
     let faults = windows.into_iter().map(|mark| {
         let place = mark.place;
         if *movable {
             let planned = PlannedFault(Rc::clone(&scenario), place);
-            let label = mark.panes.first().filter(|_| scenario.faults.len() <= LINES).map(|pane| label(pane, &mark.label, &lanes));
+            let label = mark.panes.first().filter(|_| listed.len() <= LINES).map(|pane| label(pane, &mark.label, &lanes));
             return html! { <Window key={place} host={host.clone()} {mark} {planned} {lanes} chosen=true {label} {lang} /> };
         }
         let pane = mark.panes.first().copied().unwrap_or(Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
@@ -198,7 +224,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     let hint = if has_faults { crate::words::STRIP_HINT } else { crate::words::STRIP_NO_FAULT };
     let strip = has_strip.then(|| {
         let hint =
-            || html! { <div class="strip timed"><p>{ if *movable { hint.get(lang) } else { "" } }</p></div> };
+            || html! { <div class="strip timed"><p>{ if *movable && !(is_live && listed.is_empty()) { hint.get(lang) } else { "" } }</p></div> };
         host.strip(StripProps { panel: panel.clone(), lanes }).unwrap_or_else(hint)
     });
     let glance = html! {
@@ -243,24 +269,32 @@ fn label(pane: &Pane, text: &str, lanes: &Lanes) -> Pane {
 fn windows(
     host: &Host,
     session: &Session,
+    listed: &[usize],
     lanes: &Lanes,
     (top, row): (f64, f64),
     movable: bool,
     lang: Lang,
 ) -> Vec<WindowMark> {
     let scenario = session.scenario();
-    let end = lanes.end();
+    let (known, end) = (recent::known_until(session), lanes.end());
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
-    let all = Lanes { nodes: scenario.instances(), ..*lanes };
+    let all = Lanes { nodes: scenario.instances(), from: 0.0, ..*lanes };
     let marks = quorate::view::windows(faults, &all, end, lang).into_iter();
     // Faults that overlap in time stand below each other.
     let mut free = [0.0_f64; LINES];
     let shown = marks.filter_map(|mark| {
         let planned = scenario.faults.get(mark.place)?;
-        let fault =
-            Some(&planned.fault).filter(|fault| planned.enabled && fault.from <= session.run().end())?;
-        let (left, right) = (lanes.x(fault.from.min(end)), lanes.x(fault.until.unwrap_or(end).min(end)));
-        let own = Some(mark.place).filter(|_| scenario.faults.len() <= LINES);
+        let index = listed
+            .iter()
+            .position(|index| *index == mark.place)
+            .filter(|_| planned.enabled && planned.fault.from <= known)?;
+        let fault = &Fault {
+            until: planned.fault.until.filter(|until| !session.is_live() || *until <= known),
+            ..planned.fault.clone()
+        };
+        let [left, right] =
+            [fault.from, fault.until.unwrap_or(known)].map(|at| lanes.x(at.clamp(lanes.begin(), end)));
+        let own = Some(index).filter(|_| listed.len() <= LINES);
         let line = own.or(free.iter().position(|free| *free <= left)).unwrap_or(LINES - 1);
         free[line] = free[line].max(right);
         let pane = Pane {

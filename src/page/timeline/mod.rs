@@ -11,6 +11,7 @@ pub(crate) mod outcomes;
 pub(crate) mod overview;
 mod painter;
 pub(crate) mod pins;
+mod recent;
 pub(crate) mod scrub;
 pub(crate) mod strip;
 pub(crate) mod transport;
@@ -49,10 +50,19 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let Size { width, height, letters } = use_size(&scroll);
     let window = use_state_eq(|| None::<(f64, f64)>);
 
+    let recent = use_mut_ref(|| (0.0, 0.0));
+    let recent = host.read(|session| {
+        session.is_live().then(|| {
+            recent.replace_with(|shown| recent::window(*shown, session.frame().at, width));
+            *recent.borrow()
+        })
+    });
     let (whole, nodes, opened) = host.read(|session| {
         let scenario = session.scenario();
         let opened = ByAddress(Rc::clone(session.opened()));
-        (scenario.duration.0.max(1) as f64, scenario.instances(), opened)
+        let whole =
+            recent.map_or(scenario.duration.0.max(1) as f64, |(_, until)| until.max(session.end().0 as f64));
+        (whole, scenario.instances(), opened)
     });
     {
         // Another scenario is shown as a whole at first.
@@ -60,13 +70,14 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         use_effect_with(opened, move |_| window.set(None));
     }
     // The window may come from a longer run and lie beyond the end of this one.
-    let shown = (*window).filter(|(_, until)| *until <= whole).unwrap_or((0.0, whole));
+    let shown = (*window).filter(|(_, until)| *until <= whole).or(recent).unwrap_or((0.0, whole));
     let parted = use_parting(host).flatten();
     let lanes = Lanes::new(width, height, nodes, shown, letters);
     let scenario = host.read(|session| ByAddress(Rc::clone(session.focused().scenario())));
-    let marks = use_memo((scenario, lanes, lang), |(ByAddress(scenario), lanes, lang)| {
-        faults::marks(host, scenario, lanes, *lang)
-    });
+    let marks = use_memo(
+        (scenario, host.read(Session::end), lanes, lang),
+        |(ByAddress(scenario), end, lanes, lang)| faults::marks(host, scenario, *end, lanes, *lang),
+    );
 
     {
         let (painter, window, host) = (painter.clone(), window.setter(), host.clone());
@@ -365,7 +376,7 @@ fn Name(props: &NameProps) -> Html {
 
 /// The playhead.
 fn playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
-    let (at, end) = host.read(|session| (session.frame().at, Time(session.scenario().duration.0)));
+    let (at, end) = host.read(|session| (session.frame().at, session.end()));
     let onkeydown = {
         let host = host.clone();
         Callback::from(move |event: KeyboardEvent| {

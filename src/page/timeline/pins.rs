@@ -85,7 +85,8 @@ fn Pins(props: &PinsProps) -> Html {
             Some((place, hand, node, from, at.min(end), hit == Some(None)))
         })
         .collect();
-    shown.retain(|(.., at, _)| lanes.shows(at.0 as f64));
+    let known = host.read(super::recent::known_until);
+    shown.retain(|(.., from, at, _)| lanes.shows(at.0 as f64) && *from.min(at) <= known);
     let xs: Vec<f64> = shown.iter().map(|(.., at, _)| lanes.x(*at)).collect();
     let room = LABEL * lanes.scale;
     let pins = shown.iter().zip(&xs).map(|(&(place, hand, node, from, at, is_in_vain), &x)| {

@@ -11,6 +11,7 @@ use crate::host::asked::Controls;
 use crate::host::mode::{Mode, has_table, is_exercise};
 use crate::host::{ByAddress, Host, PanelProps, Shown, Step};
 use crate::platform::dom;
+use crate::sandbox;
 use crate::stage::{Stage, ties};
 use crate::timeline::glance::Glance;
 use crate::words::{self, in_a_minute, say, title};
@@ -106,7 +107,7 @@ fn answer_of(session: &Session, lang: Lang) -> Option<String> {
     answer.filter(|_| session.frame().at >= quorate::survive::settled(run)).map(str::to_owned)
 }
 
-/// Whether the open scenario is the one with which a first visit begins.
+/// Whether the open scenario is the first story of the gallery.
 fn is_first(session: &Session) -> bool {
     let first = PROTOCOLS.first().and_then(|entry| entry.scenarios.first());
     !session.is_edited() && first.is_some_and(|(id, _)| *id == session.scenario().id)
@@ -188,6 +189,9 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         };
         html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
     };
+    let is_live = host.read(Session::is_live);
+    let has_transport = is_live && !(host.is_embedded() && host.page().asked().controls == Controls::None);
+    let controls = has_transport.then(|| sandbox::transport(host, lang));
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -199,9 +203,9 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     html! {
         <main class={classes!("watch-main", is_alone.then_some("alone"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} />
+                <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {controls} />
             </section>
-            <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
+            <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::panel(panel) } else { sentence(props, &seen, (*next).as_ref()) } }</section>
             if has_votes { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
             <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
                 { steps(&seen, lang) }

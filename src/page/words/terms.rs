@@ -20,6 +20,9 @@ pub(crate) fn title(session: &Session, lang: Lang) -> String {
                 None => say(super::VARIANT, lang, &[("title", original)]),
             }
         }
+        ("", _) if session.is_live() => {
+            say(super::SANDBOX_OF, lang, &[("protocol", scenario.spec().name.get(lang))])
+        }
         ("", _) => say(super::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
         (title, _) => title.to_owned(),
     }

@@ -1,6 +1,7 @@
-//! The catalogue: three scenarios to start with, and then shelves by question. A search covers all scenarios.
+//! The catalogue: the sandbox, three scenarios to start with, and then shelves by question. A search covers all scenarios.
 
 mod about;
+mod sandbox;
 mod shelves;
 mod thumb;
 
@@ -53,7 +54,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         use_memo(((*search).clone(), lang, gallery().len()), |(query, lang, _)| lookup::search(query, *lang));
     let shown = if search.trim().is_empty() {
         let course = crate::script::cards(&props.panel.host, &props.on_close, lang);
-        html! { <div key="shelves">{ start(props) }{ shelves(props) }{ course }{ cluster(props) }</div> }
+        html! { <div key="shelves">{ sandbox::shelf(props, "") }{ start(props) }{ shelves(props) }{ course }{ cluster(props) }</div> }
     } else {
         results(props, &search, &found)
     };
@@ -100,13 +101,16 @@ fn results(props: &GalleryProps, query: &str, found: &[Item]) -> Html {
         0 => words::GALLERY_NONE.get(lang).to_owned(),
         n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
     };
+    let sandbox = sandbox::shelf(props, &query);
+    let has_shelf = sandbox.is_some() || cluster_rank.or(course_rank).is_some();
     let nearest = scenarios
         .first()
         .and_then(|story| Some(nearest_to(lookup::named_system(&query, story)?, story, lang)));
     html! {
         <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
+            <div>{ sandbox }</div>
             <div>{ shelves(true) }</div>
-            <p role="status" hidden={cluster_rank.or(course_rank).is_some() && scenarios.is_empty()}>{ count }</p>
+            <p role="status" hidden={has_shelf && scenarios.is_empty()}>{ count }</p>
             <div>{ nearest }</div>
             <ul class="gallery-cards">{ for scenarios.iter().map(|it| card(props, it.title.get(lang), it, it)) }</ul>
             <div>{ shelves(false) }</div>

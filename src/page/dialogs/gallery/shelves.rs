@@ -88,8 +88,8 @@ fn Fold(FoldProps { props, row }: &FoldProps) -> Html {
     let (name, line) = (name.get(lang), first_sentence(line.get(lang)));
     let inside = is_open.then(|| {
         let own = scenarios.iter().map(|scenario| card(props, scenario.title.get(lang), scenario, scenario));
-        let fresh = entry.map(|entry| fresh(props, entry));
-        html! { <><ul class="gallery-cards">{ for own.chain(fresh.into_iter().flatten()) }</ul>{ entry.map(|entry| about(entry, lang)) }</> }
+        let (sandbox, empty) = entry.map(|entry| (super::sandbox::card(props, entry), empty(props, entry))).unzip();
+        html! { <><ul class="gallery-cards">{ for sandbox.into_iter().chain(own).chain(empty) }</ul>{ entry.map(|entry| about(entry, lang)) }</> }
     });
     let first = scenarios.first().filter(|_| entry.is_some()).map(|first| {
         let label = say(words::GALLERY_PLAY, lang, &[("protocol", name)]);
@@ -113,17 +113,9 @@ fn Fold(FoldProps { props, row }: &FoldProps) -> Html {
     }
 }
 
-/// The cards of a protocol's two scenarios without faults.
-fn fresh(props: &GalleryProps, entry: &'static Entry) -> [Html; 2] {
-    let lang = props.panel.lang;
-    let plain = Scenario::plain(entry, 5);
-    let empty = Scenario { clients: Vec::new(), ..plain.clone() };
-    [
-        (plain, words::GALLERY_PLAIN, words::GALLERY_PLAIN_TEXT),
-        (empty, words::GALLERY_EMPTY, words::GALLERY_EMPTY_TEXT),
-    ]
-    .map(|(opened, title, text)| {
-        let shown = Scenario { text: Words::new(text.get(lang), ""), ..opened.clone() };
-        card(props, &say(title, lang, &[("protocol", entry.spec.name.get(lang))]), &shown, &opened)
-    })
+/// The card of a protocol's cluster without clients and faults.
+fn empty(props: &GalleryProps, entry: &'static Entry) -> Html {
+    let (lang, opened) = (props.panel.lang, Scenario { clients: Vec::new(), ..Scenario::plain(entry, 5) });
+    let shown = Scenario { text: Words::new(words::GALLERY_EMPTY_TEXT.get(lang), ""), ..opened.clone() };
+    card(props, &say(words::GALLERY_EMPTY, lang, &[("protocol", entry.spec.name.get(lang))]), &shown, &opened)
 }

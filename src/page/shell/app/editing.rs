@@ -11,7 +11,7 @@ use crate::watch::{fields_words, goal, tools};
 use crate::words::{self, say};
 use quorate::model::late::{Functions, Late};
 use quorate::scenario::{Parameter, Scenario};
-use quorate::session::{Action, Intent, Session};
+use quorate::session::{Action, Intent, LiveIntent, Session};
 
 impl Functions for Hosted {
     const TABLE: &'static Self = &Self {
@@ -50,6 +50,7 @@ later! {
 /// Fills the tables of this part and of the player. Only a later part may call this.
 pub(super) fn fill() {
     super::player::fill();
+    quorate::status::fill();
     EDITING.fill();
 }
 
@@ -70,10 +71,19 @@ fn change(host: &Host, session: &mut Session, mut intent: Intent) {
     ) {
         host.handled().parameter.take();
     }
+    let begins = matches!(
+        intent,
+        Intent::Live(
+            LiveIntent::Open(..) | LiveIntent::Protocol(_) | LiveIntent::Nodes(_) | LiveIntent::StartAgain
+        )
+    );
     let performed = match rest() {
         Some(rest) => (rest.perform)(host, session, intent),
         None => session.perform_built_in(intent),
     };
+    if begins {
+        crate::shell::opening::play_if_live(session);
+    }
     let Err(refusal) = performed else { return };
     let lang = host.lang();
     host.complain(match is_naming {

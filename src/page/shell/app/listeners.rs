@@ -23,6 +23,11 @@ pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
         list.push(Listener::new(&query, "change", move |_| recoloured.recolour()));
     }
     if host.is_embedded() {
+        // The frame reports when it leaves the viewport and returns.
+        for (name, begins) in [("suspend", true), ("resume", false)] {
+            let host = host.clone();
+            list.push(Listener::new(&window, name, move |_| host.suspend(begins)));
+        }
         return list;
     }
     let link = ctx.link().clone();

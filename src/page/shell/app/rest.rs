@@ -32,10 +32,10 @@ use crate::survive::{self, Survive};
 use crate::timeline::Timeline;
 use crate::watch::{Code, Votes};
 use crate::words::{self, say};
-use quorate::model::Lang;
 use quorate::model::late::{Functions, Late};
-use quorate::scenario::Refusal;
-use quorate::session::{Action, Intent, Session};
+use quorate::model::{Lang, Span};
+use quorate::scenario::{DURATION_LEAST, Refusal, Scenario, is_live_link};
+use quorate::session::{Action, Intent, LiveIntent, Session};
 use quorate::survive::from_address;
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
@@ -204,7 +204,10 @@ fn on_address(app: &mut App) {
                 app.address = app.host.read(|session| Address::of(session, app.mode, None));
                 return app.address.insist(&app.host);
             }
-            app.host.act(Action::Open(Box::new(scenario), at));
+            app.host.perform(match is_live_link(&fragment) {
+                true => Intent::Live(LiveIntent::Open(Box::new(scenario), at)),
+                false => Intent::Act(Action::Open(Box::new(scenario), at)),
+            });
             if let Some(original) = original {
                 app.host.act(Action::MadeFrom(original));
             }
@@ -248,13 +251,29 @@ fn show(app: &mut App, shown: Shown) {
             let is_seen = app.writes && app.mode == Mode::Workbench && app.sheet != Sheet::Stage;
             write(app, !is_seen);
         }
-        dialog => app.shown = Some(dialog),
+        dialog => {
+            app.shown = Some(dialog);
+            app.host.suspend(true);
+        }
     }
 }
 
 /// Opens or closes the editor of the lesson.
 fn write(app: &mut App, begins: bool) {
     app.led = None;
+    // A lesson is about a run that ends.
+    if let Some(open) = app.host.read(|session| {
+        (begins && session.is_live()).then(|| {
+            let played = Scenario {
+                id: String::new(),
+                duration: Span(session.end().0).max(DURATION_LEAST),
+                ..Scenario::clone(session.scenario())
+            };
+            Action::Open(Box::new(played), Some(session.wanted()))
+        })
+    }) {
+        app.host.act(open);
+    }
     set_writes(app, begins);
     if begins {
         if app.mode != Mode::Workbench {
@@ -304,6 +323,7 @@ fn on_wish(app: &mut App, wish: Wish) {
             app.led = step.map(|step| (step, app.host.gesture()));
         }
         Wish::Failure => {
+            app.host.suspend(true);
             find::start_and_open(&app.host, &app.searches);
             app.shown = Some(Shown::Search(Kind::Find));
         }

@@ -45,7 +45,7 @@ impl Toasts {
 
     /// Shows a message until it is closed or the scenario changes.
     pub(super) fn complain(&mut self, host: &Host, text: AttrValue) {
-        self.add(host, text, Some(host.read(|session| Rc::clone(session.scenario()))));
+        self.add(host, text, Some(host.read(|session| Rc::clone(session.revision()))));
     }
 
     fn add(&mut self, host: &Host, text: AttrValue, about: Option<Rc<Scenario>>) -> u32 {
@@ -64,7 +64,7 @@ impl Toasts {
     pub(super) fn follow(&mut self, host: &Host) {
         host.read(|session| {
             self.list
-                .retain(|toast| toast.about.as_ref().is_none_or(|it| Rc::ptr_eq(it, session.scenario())));
+                .retain(|toast| toast.about.as_ref().is_none_or(|it| Rc::ptr_eq(it, session.revision())));
             self.list.retain(|toast| Rc::ptr_eq(&toast.opened, session.opened()));
             if session.is_large() {
                 self.large.get_or_insert(true);

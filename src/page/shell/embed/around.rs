@@ -15,7 +15,7 @@ use crate::stage::WantedHeight;
 use crate::words::{self, say, title};
 use js_sys::{JSON, Object, Reflect};
 use quorate::model::{Lang, PropertyKind, Time};
-use quorate::scenario::{Claim, LINK_MAX, Scenario, to_json, too_large};
+use quorate::scenario::{Claim, LINK_MAX, Scenario, is_live_link, to_json, too_large};
 use quorate::session::{Action, Session};
 use quorate::view::{Check, Face};
 use serde::Serialize;
@@ -128,9 +128,9 @@ impl State {
             run.standings().into_iter().filter(|standing| standing.kind != PropertyKind::Sometimes);
         Self {
             at: frame.at.as_ms(),
-            duration: run.end().as_ms(),
+            duration: session.end().as_ms(),
             playing: session.playback().playing,
-            ended: frame.at >= run.end(),
+            ended: if session.is_live() { session.is_full() } else { frame.at >= run.end() },
             verdicts: verdicts
                 .map(|standing| Verdict {
                     property: standing.word.id,
@@ -276,7 +276,7 @@ fn open(page: &Page, scenario: &Value, at: Option<f64>) {
     }
     let Asked { view, mode, .. } = page.asked();
     fragment.push_str(&format!("&open={}", view.map_or(mode.name(), View::name)));
-    begin(&fragment);
+    begin(&(fragment + links::live_field(is_live_link(&dom::fragment()))));
 }
 
 /// Applies colours and language from the surrounding page, and keeps them for later runs.
@@ -511,11 +511,11 @@ impl Told {
         if session.computing().is_some() || self.run.is_none() && session.is_awaited() {
             return;
         }
-        let (now, scenario) = (State::of(session), session.scenario());
+        let (now, scenario) = (State::of(session), session.revision());
         let say = |event: &str| post(event, object(&now));
         let say_scenario = |event: &str| {
             let fields = object(&now);
-            put(&fields, "scenario", &js_sys::JSON::parse(&to_json(scenario)).unwrap_or_default());
+            put(&fields, "scenario", &js_sys::JSON::parse(&to_json(session.scenario())).unwrap_or_default());
             post(event, fields);
         };
         let goal = session.trial().is_some_and(|(_, trial)| trial.is_reached());

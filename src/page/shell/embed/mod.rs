@@ -81,6 +81,9 @@ fn mistyped(lang: Lang) -> Option<String> {
     {
         return Some(words::EMBED_AFTER_HASH.get(lang).to_owned());
     }
+    if query.has("vary") && quorate::scenario::is_live_link(&dom::fragment()) {
+        return Some(words::EMBED_LIVE_FIGURE.get(lang).to_owned());
+    }
     let odd = |name: &str, values: &[&str], asked: &str| {
         say(words::EMBED_ODD, lang, &[("name", name), ("values", &values.join(", ")), ("asked", asked)])
     };

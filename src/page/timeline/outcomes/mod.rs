@@ -69,13 +69,20 @@ fn Outcomes(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
     let (host, lang, lanes, height) = (&panel.host, panel.lang, *lanes, *height);
     let (key, original, question) = host.read(|session| {
         let original = session.what_changed().map(|changed| Arc::clone(&changed.comparison.original));
-        let key = (run_key(session, session.run()), ByAddress(Rc::clone(session.focused().scenario())));
+        let key = (
+            run_key(session, session.run()),
+            super::recent::known_until(session),
+            session.status().is_some(),
+            ByAddress(Rc::clone(session.focused().scenario())),
+        );
         (key, original, session.next_question())
     });
     let rows = use_memo((key, original.as_ref().map(Arc::as_ptr), question, lanes, height, lang), |_| {
         let (run, epochs) = host.read(|session| {
             let (run, is_computed) = (session.run(), session.computing().is_none());
-            let summary = RunSummary::finished(run)
+            let recent = session.summary_since(lanes.begin()).filter(|_| original.is_none()).map(Arc::new);
+            let summary = recent
+                .or_else(|| RunSummary::finished(run))
                 .or_else(|| is_computed.then(|| Arc::new(RunSummary::observed(run))));
             Some((summary?, run.spec().epoch.kind))
         })?;

@@ -5,7 +5,7 @@ import { FIRST_LOAD_KB_MAX, gzip } from "../../support/weight.mjs";
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {
-  const list = ["h1", ".top-title p", ".node-body", ".say h2", ".say p", ".go", ".watch-steps i", ".glance"];
+  const list = ["h1", ".cluster-pickers", ".node-body", ".say h2", ".say p", ".go", ".live-transport", ".glance"];
   return list.flatMap((selector) =>
     [...document.querySelectorAll(selector)].map((element) => {
       const { left, top, height } = element.getBoundingClientRect();
@@ -25,6 +25,8 @@ for (const locale of ["en-GB", "zh-CN"]) {
         await released;
         await route.continue();
       });
+      // The rest of the page adds the status, which is not part of the first picture.
+      await page.route("**/snippets/**/*.wasm", () => {});
       await page.goto("./", { waitUntil: "commit" });
       await expect(page.locator(".node-body")).toHaveCount(5);
       const before = await page.evaluate(look);

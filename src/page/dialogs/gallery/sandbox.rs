@@ -1,0 +1,40 @@
+//! The way from the gallery to a sandbox.
+
+use super::GalleryProps;
+use crate::words::{self, say};
+use quorate::catalogue::{Entry, PROTOCOLS};
+use quorate::model::Lang;
+use yew::prelude::*;
+
+/// The card of a protocol's sandbox.
+pub(super) fn card(props: &GalleryProps, entry: &'static Entry) -> Html {
+    let (host, lang) = (props.panel.host.clone(), props.panel.lang);
+    html! {
+        <li key="sandbox">
+            <button class="gallery-card" type="button" onclick={move |_| crate::sandbox::open(&host, entry)}>
+                <span class="gallery-title"><b>{ say(words::SANDBOX_OF, lang, &[("protocol", entry.name.get(lang))]) }</b></span>
+                <span class="gallery-text">{ words::SANDBOX_TEXT.get(lang) }</span>
+            </button>
+        </li>
+    }
+}
+
+/// The shelf for a query that consists only of words for the sandbox and the name of a protocol, either of which may be missing.
+pub(super) fn shelf(props: &GalleryProps, query: &str) -> Option<Html> {
+    let is_keyword = |word: &&str| {
+        let mut keywords = Lang::ALL.iter().flat_map(|lang| words::SANDBOX_KEYWORDS.get(*lang).split(' '));
+        keywords.any(|keyword| keyword == *word || word.len() > 3 && keyword.starts_with(word))
+    };
+    let name = Vec::from_iter(query.split_whitespace().filter(|word| !is_keyword(word))).join(" ");
+    let current = props.panel.host.read(|session| session.scenario().entry);
+    let entry = match name.is_empty() {
+        true => PROTOCOLS.iter().find(|entry| *entry == current).or(PROTOCOLS.first()),
+        false => PROTOCOLS.iter().find(|entry| {
+            entry.id == name.replace(' ', "-") || entry.name.get(props.panel.lang).to_lowercase() == name
+        }),
+    };
+    Some(super::shelf(
+        words::SANDBOX.get(props.panel.lang),
+        html! { <ul class="gallery-cards">{ card(props, entry?) }</ul> },
+    ))
+}

@@ -1,0 +1,74 @@
+//! The controls of a live run.
+
+use super::performs;
+use crate::canvas::words::{PAUSE, PLAY, SPEED, TRANSPORT};
+use crate::controls::Picker;
+use crate::host::Host;
+use crate::words::START_AGAIN;
+use quorate::catalogue::{Entry, PROTOCOLS};
+use quorate::model::{Lang, said};
+use quorate::scenario::Scenario;
+use quorate::session::{Action, Intent, LiveIntent, Session, Speed};
+use yew::prelude::*;
+
+/// The speeds, relative to the normal one.
+const SPEEDS: [(f64, &str); 6] =
+    [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (16.0, "16×")];
+/// The largest cluster that is offered. The Details view allows more.
+const NODES_MAX: usize = 9;
+
+/// Opens the sandbox of a protocol. Scripts and recordings have none, and get that of the first protocol.
+pub(crate) fn open(host: &Host, entry: &Entry) {
+    let entry = PROTOCOLS.iter().find(|listed| *listed == entry).unwrap_or(&PROTOCOLS[0]);
+    host.perform(Intent::Live(LiveIntent::Open(Box::new(Scenario::sandbox(entry)), None)));
+    host.watch();
+}
+
+/// The lists for the protocol and the number of nodes; `None` unless a listed protocol runs live.
+pub(crate) fn cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
+    let (entry, nodes) = host.read(|session| {
+        session.is_live().then(|| (session.scenario().entry, session.scenario().weights.len()))
+    })?;
+    let protocol = PROTOCOLS.iter().position(|listed| listed == entry)?;
+    let protocols = Vec::from_iter(PROTOCOLS.iter().map(|entry| AttrValue::from(entry.name.get(lang))));
+    let least = entry.sandbox.least_nodes.max(2).min(nodes);
+    let counts = Vec::from_iter(
+        (least..=NODES_MAX.max(nodes)).map(|count| AttrValue::from(said!(lang, "{count} nodes", count))),
+    );
+    let host = host.clone();
+    let perform = Callback::from(move |intent| host.perform(Intent::Live(intent)));
+    let on_protocol = perform.reform(|index: usize| LiveIntent::Protocol(&PROTOCOLS[index]));
+    let on_count = perform.reform(move |index: usize| LiveIntent::Nodes(least + index));
+    Some(html! {
+        <div class="cluster-pickers">
+            <Picker label={text!("Sandbox protocol").get(lang)} options={protocols} chosen={protocol} on_pick={on_protocol} />
+            <Picker label={text!("Number of nodes").get(lang)} options={counts} chosen={nodes - least} on_pick={on_count} />
+        </div>
+    })
+}
+
+/// The index of the speed that is closest to the present one, which the Details view can set freely.
+fn speed_index(session: &Session) -> usize {
+    let factor = if let Speed::Ratio(ratio) = session.playback().speed { ratio / Speed::LIVE } else { 1.0 };
+    SPEEDS.windows(2).take_while(|pair| pair[0].0 * pair[1].0 < factor * factor).count()
+}
+
+/// **Pause**, **Step**, the speed and **Start again**.
+pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
+    let (is_playing, chosen) = host.read(|session| (session.playback().playing, speed_index(session)));
+    let on_pick = {
+        let host = host.clone();
+        move |index: usize| host.act(Action::SetSpeed(Speed::Ratio(Speed::LIVE * SPEEDS[index].0)))
+    };
+    let options = Vec::from(SPEEDS.map(|(_, name)| AttrValue::from(name)));
+    html! {
+        <div class="live-transport" role="group" aria-label={TRANSPORT.get(lang)}>
+            <button id="live-toggle" class={classes!("btn", (!is_playing).then_some("primary"))} type="button" onclick={performs(host, Intent::Act(Action::Toggle))}>
+                { if is_playing { PAUSE } else { PLAY }.get(lang) }
+            </button>
+            <button class="btn" type="button" onclick={performs(host, Intent::Act(Action::Step(1)))}>{ text!("Step").get(lang) }</button>
+            <Picker label={SPEED.get(lang)} {options} {chosen} {on_pick} />
+            <button class="btn" type="button" onclick={performs(host, Intent::Live(LiveIntent::StartAgain))}>{ START_AGAIN.get(lang) }</button>
+        </div>
+    }
+}

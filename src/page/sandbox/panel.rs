@@ -1,0 +1,146 @@
+//! The panel of a live run: what is true now, and one thing to try. After a what-if, it shows the comparison instead.
+
+use crate::host::{Host, PanelProps};
+use crate::stage::ties::tied;
+use crate::words::{RUN_FULL, START_AGAIN, unbroken};
+use quorate::model::{Key, Lang, Text};
+use quorate::scenario::Parameter;
+use quorate::session::{Action, Edit, Intent, LiveIntent, Session};
+use quorate::status::{Suggestion, introduction};
+use yew::prelude::*;
+
+/// What the button of the panel does.
+#[derive(Clone, Copy)]
+enum Next {
+    Try(Suggestion),
+    Tour,
+    Continue,
+}
+
+impl Next {
+    /// The edits depend on the moment, so they are only made when the button is pressed.
+    fn intent(self, session: &Session) -> Option<Intent> {
+        let act = |edits| Intent::Live(LiveIntent::Act(edits));
+        Some(match self {
+            Self::Tour => Intent::Live(LiveIntent::Tour),
+            Self::Continue => Intent::Act(Action::Play),
+            Self::Try(Suggestion::Crash(node)) => act(vec![Edit::Crash(node?)]),
+            Self::Try(Suggestion::Restart(node) | Suggestion::Resume(node)) => act(vec![Edit::Recover(node)]),
+            Self::Try(Suggestion::Split(side)) => act(session.splitting(side)),
+            Self::Try(Suggestion::Heal) => act(session.repairing_network()),
+            Self::Try(Suggestion::Propose(node)) => act(vec![Edit::Write(node, Key(0), None)]),
+            Self::Try(Suggestion::AddVote(node)) => {
+                Intent::Set { parameter: Parameter::Weight(node), value: Suggestion::VOTES, gesture: None }
+            }
+            Self::Try(Suggestion::StartAgain) => Intent::Live(LiveIntent::StartAgain),
+        })
+    }
+}
+
+/// The sentence and the button of a suggestion. Both are empty if the session does not allow it.
+fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
+    const NONE: Text = Text::same("");
+    let (field, node, texts) = match suggestion {
+        Suggestion::Crash(None) => ("faults", None, [text!("Tap a node and crash it."), NONE]),
+        Suggestion::Crash(node) => {
+            ("faults", node, [text!("Tap {node} and crash it."), text!("Crash {node}")])
+        }
+        Suggestion::Restart(node) => ("faults", Some(node), [NONE, text!("Restart {node}")]),
+        Suggestion::Resume(node) => ("faults", Some(node), [NONE, text!("Resume {node}")]),
+        Suggestion::Split(_) => (
+            "faults",
+            None,
+            [text!("Swipe between the nodes to split the network."), text!("Split the network")],
+        ),
+        Suggestion::Heal => ("faults", None, [NONE, text!("Heal the network")]),
+        Suggestion::Propose(_) => ("by_hand", None, [NONE, text!("Propose another value")]),
+        Suggestion::AddVote(node) => (
+            "weights",
+            Some(node),
+            [text!("What if {node} had had more votes all along?"), text!("Give {node} more votes")],
+        ),
+        Suggestion::StartAgain => return [String::new(), START_AGAIN.get(lang).to_owned()],
+    };
+    let texts = if session.may_edit(field) { texts } else { [NONE; 2] };
+    texts.map(|text| text.with(lang, &[("node", &node.map(|node| node.to_string()).unwrap_or_default())]))
+}
+
+struct Contents {
+    headline: String,
+    detail: String,
+    hint: String,
+    button: (String, Next),
+    is_alarming: bool,
+}
+
+impl Contents {
+    fn of(host: &Host, session: &Session, lang: Lang) -> Self {
+        if let Some(changed) = session.what_changed() {
+            return Self {
+                headline: changed.headline.get(lang).to_owned(),
+                detail: host.reason(lang),
+                hint: String::new(),
+                button: (text!("Continue").get(lang).to_owned(), Next::Continue),
+                is_alarming: changed.is_alarming,
+            };
+        }
+        let (status, scenario) = (session.status(), session.scenario());
+        let suggestion = if session.is_full() {
+            Suggestion::StartAgain
+        } else {
+            status.map_or(Suggestion::Crash(None), |status| status.suggestion)
+        };
+        let [hint, button] = offer(suggestion, session, lang);
+        let offers_tour = matches!(suggestion, Suggestion::Crash(_))
+            && scenario.faults.is_empty()
+            && !host.is_embedded()
+            && has_tour(session);
+        Self {
+            headline: status
+                .map(|status| status.headline.get(lang).to_owned())
+                .or_else(|| introduction(scenario, lang))
+                .unwrap_or_default(),
+            detail: status.map(|status| status.detail.get(lang).to_owned()).unwrap_or_default(),
+            hint: if session.is_full() { RUN_FULL.get(lang).to_owned() } else { hint },
+            button: if offers_tour {
+                (text!("Take the tour").get(lang).to_owned(), Next::Tour)
+            } else {
+                (button, Next::Try(suggestion))
+            },
+            is_alarming: status.is_some_and(|status| status.facts.violation.is_some()),
+        }
+    }
+}
+
+/// Whether the protocol has a story. The first download has none yet.
+fn has_tour(session: &Session) -> bool {
+    let entry = session.scenario().entry;
+    !entry.is_complete() || !entry.scenarios.is_empty()
+}
+
+pub(crate) fn panel(props: &PanelProps) -> Html {
+    let (host, lang) = (&props.host, props.lang);
+    let Contents { headline, detail, hint, button: (name, next), is_alarming } =
+        host.read(|session| Contents::of(host, session, lang));
+    let is_pending = host.read(|session| session.what_changed().map(|changed| changed.is_pending));
+    let tied = |text: &str| host.read(|session| tied(text, session.focused(), lang));
+    let onclick = {
+        let host = host.clone();
+        move |_| host.read(|session| next.intent(session)).into_iter().for_each(|intent| host.perform(intent))
+    };
+    html! {
+        <>
+            <div class={classes!("say-words", is_alarming.then_some("broken"), is_pending.map_or("status", |_| "answer"))}>
+                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={is_pending.unwrap_or(false).to_string()}>
+                    <h2>{ tied(&unbroken(&headline)) }</h2>
+                    <p>{ tied(&detail) }</p>
+                </div>
+            </div>
+            if is_pending.is_some() { { host.changes(props) } }
+            <div class="say-do suggestion">
+                <p>{ host.named(&hint) }</p>
+                <span class="going"><button id="go-on" class="go" type="button" hidden={name.is_empty()} {onclick}>{ host.named(&name) }</button></span>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,27 @@
+//! The part of a live run that a timeline shows: the recent past, and no future.
+
+use quorate::model::Time;
+use quorate::session::Session;
+
+/// The length of the window in µs, on a narrow and on a wide timeline.
+const LENGTHS: (f64, f64) = (1_500_000.0, 3_000_000.0);
+
+/// The window around the playhead, in µs. It moves in jumps, because a fault that keeps moving could not be grabbed.
+pub(super) fn window((from, until): (f64, f64), playhead: Time, width: f64) -> (f64, f64) {
+    let (at, length) = (playhead.0 as f64, if width < 560.0 { LENGTHS.0 } else { LENGTHS.1 });
+    let step = length / 6.0;
+    if until - from == length && (from == 0.0 || from + step / 2.0 <= at) && at <= until - step / 8.0 {
+        return (from, until);
+    }
+    let from = ((at / step).floor() - 3.0).max(0.0) * step;
+    (from, from + length)
+}
+
+/// The time up to which a timeline shows what happens.
+pub(super) fn known_until(session: &Session) -> Time {
+    if session.is_live() && session.what_changed().is_none() {
+        session.frame().at
+    } else {
+        session.run().end()
+    }
+}
