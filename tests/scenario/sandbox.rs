@@ -3,11 +3,12 @@
 mod truth;
 
 use quorate::catalogue::{PROTOCOLS, find};
-use quorate::model::{Lang, NodeId, NodeSet, Span, Time};
+use quorate::model::{Lang, NodeId, NodeSet, SettingValue, Span, Time};
 use quorate::scenario::{Parameter, Scenario, from_json, from_link, read, to_json, to_link};
-use quorate::session::{Action, Edit, Intent, LiveIntent, Session, Speed, Starting};
+use quorate::session::{Action, Edit, Intent, LiveIntent, Session, Side, Speed, Starting};
 use quorate::sim::{Health, Progress};
 use quorate::status::{State, Status, Suggestion};
+use quorate::verdict::RunSummary;
 
 /// The wall time of a frame, in ms.
 const FRAME_MS: f64 = 50.0;
@@ -184,7 +185,7 @@ fn two_nodes_carry_on_against_three_in_raft_and_then_in_multi_paxos() {
     for next in ["multi-paxos", "raft"] {
         play(&mut session, 1_500);
         assert!(
-            text(&session).contains("2 nodes (S1 and S2) carry on against 3, with 4 of 7 votes"),
+            text(&session).contains("2 nodes (S1 and S2) carry on against the other 3, with 4 of 7 votes"),
             "{}",
             text(&session)
         );
@@ -233,6 +234,8 @@ fn a_run_stops_before_it_becomes_large() {
     assert!(session.is_full() && !session.is_large() && !session.playback().playing);
     perform(&mut session, LiveIntent::StartAgain);
     assert!(!session.is_full());
+    let linked = live(Scenario::clone(session.scenario()), Some(Time::ms(590_000)));
+    assert!(linked.is_full() && !linked.is_large() && linked.end() == linked.frame().at);
 }
 
 #[test]
@@ -243,4 +246,96 @@ fn paxos_offers_another_proposal_which_learns_the_chosen_value() {
     act(&mut session, Edit::Write(node, Default::default(), None));
     play(&mut session, 400);
     assert!(text(&session).contains("“b” got the reply “a”"), "{}", text(&session));
+}
+
+#[test]
+fn transactions_that_abort_are_not_said_to_commit() {
+    let mut session = sandbox("two-phase-commit");
+    session.apply(Action::Edit(Edit::Setting("no_voters", SettingValue::Number(1)), None));
+    session.apply(Action::Play);
+    play(&mut session, 1_000);
+    assert_eq!(status(&session).facts.state, State::Failing);
+}
+
+#[test]
+fn each_side_of_a_fork_has_its_own_undo() {
+    let mut session = sandbox("raft");
+    session.apply(Action::Edit(Edit::Fork, None));
+    session.apply(Action::Play);
+    for (side, node) in [(Side::First, 0), (Side::Second, 3)] {
+        play(&mut session, 300);
+        session.apply(Action::Look(side));
+        act(&mut session, Edit::Crash(NodeId(node)));
+    }
+    session.apply(Action::Look(Side::First));
+    session.apply(Action::Undo);
+    assert_eq!(
+        [Side::First, Side::Second].map(|side| session.lab(side).expect("a lab").scenario().faults.len()),
+        [0, 1]
+    );
+}
+
+#[test]
+fn a_what_if_ignores_later_repairs_and_can_be_stepped_through() {
+    let headlines = [false, true].map(|is_repaired| {
+        let mut session = sandbox("raft");
+        play(&mut session, 500);
+        act(&mut session, Edit::Crash(NodeId(1)));
+        play(&mut session, 1_500);
+        if is_repaired {
+            act(&mut session, Edit::Recover(NodeId(1)));
+        }
+        session.apply(Action::Seek(Time::ms(1_000)));
+        set(&mut session, Parameter::Weight(NodeId(1)), 5);
+        session.apply(Action::Seek(Time::ms(400)));
+        session.apply(Action::Step(1));
+        assert_eq!(session.end(), Time::ms(1_000));
+        session.what_changed().expect("a comparison").headline.clone()
+    });
+    assert_eq!(headlines[0], headlines[1]);
+}
+
+#[test]
+fn mysql_needs_a_promotion() {
+    let mut session = sandbox("mysql-semisync");
+    play(&mut session, 500);
+    act(&mut session, Edit::Crash(NodeId(0)));
+    let Suggestion::Promote(node, timer) = status(&session).suggestion else { panic!("{}", text(&session)) };
+    act(&mut session, Edit::Timeout(node, timer));
+    play(&mut session, 1_500);
+    assert_eq!((leader(&session), status(&session).facts.state), (node, State::Serving));
+}
+
+#[test]
+fn the_recent_summary_agrees_with_that_of_the_whole_run() {
+    for entry in PROTOCOLS {
+        for lost in [1, 3] {
+            let mut session = sandbox(entry.id);
+            session.apply(Action::SetSpeed(Speed::Ratio(1.0)));
+            play(&mut session, 600);
+            NodeId::all(lost).for_each(|node| act(&mut session, Edit::Crash(node)));
+            for ms in [9_000, 13_000, 17_000, 8_500] {
+                let (from, now) = (Time::ms(ms - 3_000), Time::ms(ms));
+                session.apply(Action::SeekPast(now));
+                settle(&mut session);
+                let facts = |summary: &RunSummary| {
+                    let periods = summary.outages.iter().flat_map(|outage| outage.joined_periods());
+                    let outages = periods.filter(|(start, end, _)| *start < now && *end > from).map(
+                        |(start, end, cause)| (start.max(from), end.min(now), cause.without_elections()),
+                    );
+                    let leaders = summary
+                        .leaders
+                        .iter()
+                        .filter(|own| own.from.0 <= now && own.until.is_none_or(|(at, _)| at > now));
+                    (Vec::from_iter(outages), Vec::from_iter(leaders.map(|own| own.node)))
+                };
+                assert_eq!(
+                    facts(&session.summary_since(from).expect("a summary")),
+                    facts(&RunSummary::observed(session.run())),
+                    "{} without {lost} at {ms} ms",
+                    entry.id
+                );
+            }
+        }
+    }
 }

@@ -35,6 +35,9 @@ pub struct Layout {
     /// the nodes that hold the last acknowledged write, and those that may be promoted.
     #[doc(hidden)]
     pub promotes: bool,
+    /// Whether no node counts votes with these settings, although the protocol has a quorum.
+    #[doc(hidden)]
+    pub ignores_votes: bool,
     /// Exactly half of the votes of a primary component are enough if they include one of its first `tie_breakers` voters.
     #[doc(hidden)]
     pub tie_breakers: usize,

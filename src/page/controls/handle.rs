@@ -184,6 +184,7 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
             if !shift(&host, moved, (value, if is_up { step } else { -step }), 0, gestures.now()) {
                 at_limit(&host, moved, is_up);
             }
+            host.suspend(false);
         }
     };
     let unit = if parameter.fault().is_some() { 1_000 } else { 1 };

@@ -65,6 +65,11 @@ pub(crate) fn has_session() -> bool {
     get(SESSION).is_some()
 }
 
+/// Whether the stored scenario runs live.
+pub(crate) fn has_live_session() -> bool {
+    get(SESSION).is_some_and(|link| quorate::scenario::is_live_link(&link))
+}
+
 /// Stores the links of the open scenario and its original.
 pub(crate) fn keep_session(link: &str, original: &str) {
     set(SESSION, link);

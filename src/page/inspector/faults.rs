@@ -64,7 +64,8 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             <h2>{ words::FAULTS_TITLE.get(lang) }</h2>
             <div class="buttons">
                 { for BREAKS.map(add) }
-                { storm }
+                // Random faults lie in the future, which a live run does not have.
+                if !host.read(quorate::session::Session::is_live) { { storm } }
             </div>
             if scenario.faults.is_empty() {
                 <p class="hint">{ words::NO_FAULTS.get(lang) }</p>

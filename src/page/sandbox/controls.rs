@@ -68,7 +68,10 @@ pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
             </button>
             <button class="btn" type="button" onclick={performs(host, Intent::Act(Action::Step(1)))}>{ text!("Step").get(lang) }</button>
             <Picker label={SPEED.get(lang)} {options} {chosen} {on_pick} />
-            <button class="btn" type="button" onclick={performs(host, Intent::Live(LiveIntent::StartAgain))}>{ START_AGAIN.get(lang) }</button>
+            // An embed has this button in its own bar.
+            if !host.is_embedded() {
+                <button class="btn" type="button" onclick={performs(host, Intent::Live(LiveIntent::StartAgain))}>{ START_AGAIN.get(lang) }</button>
+            }
         </div>
     }
 }

@@ -27,6 +27,7 @@ impl Next {
             Self::Try(Suggestion::Crash(node)) => act(vec![Edit::Crash(node?)]),
             Self::Try(Suggestion::Restart(node) | Suggestion::Resume(node)) => act(vec![Edit::Recover(node)]),
             Self::Try(Suggestion::Split(side)) => act(session.splitting(side)),
+            Self::Try(Suggestion::Promote(node, timer)) => act(vec![Edit::Timeout(node, timer)]),
             Self::Try(Suggestion::Heal) => act(session.repairing_network()),
             Self::Try(Suggestion::Propose(node)) => act(vec![Edit::Write(node, Key(0), None)]),
             Self::Try(Suggestion::AddVote(node)) => {
@@ -52,6 +53,9 @@ fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
             None,
             [text!("Swipe between the nodes to split the network."), text!("Split the network")],
         ),
+        Suggestion::Promote(node, _) => {
+            ("by_hand", Some(node), [text!("There is no automatic failover."), text!("Promote {node}")])
+        }
         Suggestion::Heal => ("faults", None, [NONE, text!("Heal the network")]),
         Suggestion::Propose(_) => ("by_hand", None, [NONE, text!("Propose another value")]),
         Suggestion::AddVote(node) => (
@@ -101,7 +105,13 @@ impl Contents {
                 .or_else(|| introduction(scenario, lang))
                 .unwrap_or_default(),
             detail: status.map(|status| status.detail.get(lang).to_owned()).unwrap_or_default(),
-            hint: if session.is_full() { RUN_FULL.get(lang).to_owned() } else { hint },
+            hint: if session.is_full() {
+                RUN_FULL.get(lang).to_owned()
+            } else if is_replaying(session) {
+                text!("Replaying. A new action replaces the later ones.").get(lang).to_owned()
+            } else {
+                hint
+            },
             button: if offers_tour {
                 (text!("Take the tour").get(lang).to_owned(), Next::Tour)
             } else {
@@ -110,6 +120,16 @@ impl Contents {
             is_alarming: status.is_some_and(|status| status.facts.violation.is_some()),
         }
     }
+}
+
+/// Whether the user has rewound to before a fault, a repair or a manual action.
+fn is_replaying(session: &Session) -> bool {
+    let plan = session.run().plan();
+    let faults = plan.faults.iter().flat_map(|fault| [Some(fault.from), fault.until]);
+    faults
+        .chain(plan.interventions.iter().map(|action| action.at()))
+        .flatten()
+        .any(|at| session.wanted() < at && at <= session.end())
 }
 
 /// Whether the protocol has a story. The first download has none yet.
@@ -133,10 +153,14 @@ pub(crate) fn panel(props: &PanelProps) -> Html {
             <div class={classes!("say-words", is_alarming.then_some("broken"), is_pending.map_or("status", |_| "answer"))}>
                 <div role="status" aria-live="polite" aria-atomic="true" aria-busy={is_pending.unwrap_or(false).to_string()}>
                     <h2>{ tied(&unbroken(&headline)) }</h2>
-                    <p>{ tied(&detail) }</p>
+                    if is_pending.is_none() { <p>{ tied(&detail) }</p> }
                 </div>
             </div>
-            if is_pending.is_some() { { host.changes(props) } }
+            if is_pending.is_some() {
+                // The cause comes last, because after several faults it is long enough to push the table out of sight.
+                { host.changes(props) }
+                <p class="cause" aria-live="polite">{ tied(&detail) }</p>
+            }
             <div class="say-do suggestion">
                 <p>{ host.named(&hint) }</p>
                 <span class="going"><button id="go-on" class="go" type="button" hidden={name.is_empty()} {onclick}>{ host.named(&name) }</button></span>

@@ -1,4 +1,4 @@
-//! The student's own code, for each exercise and for free play.
+//! The student's own code, for each exercise and for their own protocol.
 //!
 //! The draft is the code that was edited last. An edit replaces only the code that it was made from: if that is not the
 //! draft, as after a link or in a second tab, the draft joins the earlier ones. The code that has passed the test is
@@ -45,7 +45,7 @@ fn key(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
 /// The key under which the open code is saved, if it is saved. Code in an assigned lesson is not.
 fn open_key(host: &Host) -> Option<String> {
     let is_lesson = host.read(|session| session.opened().handout.is_some() && session.opened().has_tasks());
-    // Code whose line `// exercise:` is being retyped is not free play.
+    // Code whose line `// exercise:` is being retyped still belongs to its exercise.
     let exercise =
         host.read(|session| homework::exercise(session).or_else(|| exercise_of(session.opened().script()?)));
     key(host, exercise).filter(|_| !is_lesson && !host.is_embedded())
@@ -55,7 +55,7 @@ fn stored(key: &str) -> Option<String> {
     storage::draft(key).filter(|draft| !draft.trim().is_empty())
 }
 
-/// The draft of an exercise, or that of free play.
+/// The draft of an exercise, or that of the student's own protocol.
 pub(super) fn of(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
     stored(&key(host, exercise)?)
 }

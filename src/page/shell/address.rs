@@ -55,17 +55,11 @@ impl Open {
         let mode = Some(mode).filter(|mode| (*mode, *mode) != (Mode::usual(session), there));
         let opened = Rc::clone(session.opened());
         let (goal, recorded) = (session.goal(), session.recorded());
-        // A sandbox that has only been watched starts afresh on the next visit.
-        let is_untouched = session.is_live()
-            && !session.is_edited()
-            && scenario.faults.is_empty()
-            && scenario.interventions.is_empty();
-        let at = if is_untouched { scenario.start } else { session.wanted() };
         Self {
             scenario,
             original,
             opened,
-            at,
+            at: session.moment_to_restore(),
             is_live: session.is_live(),
             has_original: links::has_original(session),
             mode,
@@ -213,7 +207,10 @@ impl Address {
         let is_received =
             self.received.as_ref().is_some_and(|received| Rc::ptr_eq(received, &self.open.scenario));
         // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.
-        if made_from.is_some() && !is_received || !storage::has_changes() {
+        // Nor must playing in the sandbox replace changes to anything else.
+        if made_from.is_some() && !is_received && (!self.open.is_live || storage::has_live_session())
+            || !storage::has_changes()
+        {
             storage::keep_session(link, made_from.unwrap_or_default());
         }
     }

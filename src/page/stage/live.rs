@@ -77,7 +77,7 @@ pub(super) fn lab(session: &Session, side: Side) -> &Lab {
 }
 
 /// Whether the weights make a difference, as votes or as initial values.
-pub(super) fn has_weights(lab: &Lab) -> bool {
+pub(crate) fn has_weights(lab: &Lab) -> bool {
     quorate::view::weights_matter(lab.run().spec(), lab.layout()) || lab.layout().has_numbers
 }
 
@@ -146,7 +146,9 @@ impl Live {
         let is_asked = matches!(session.selection(), Selection::Node(_));
         if let Some(changed) = session.headlined().filter(|_| self.told && !is_asked) {
             // A change that is made in the Sequence view is shown there.
-            story.view = if self.view == View::Sequence { View::Sequence } else { changed.view };
+            // A live run keeps its view too, as the next action is made in it.
+            story.view =
+                if self.view == View::Sequence || session.is_live() { self.view } else { changed.view };
         }
         if self.is_figure {
             // It keeps its view, and points out no nodes for a caption that it does not show.
@@ -174,6 +176,7 @@ impl Live {
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
         (sight.down, sight.clocks, sight.excerpt) = (self.down, self.clocks, self.excerpt);
         (sight.is_figure, sight.shows_overlap) = (self.is_figure, self.shows_overlap);
+        sight.shows_heartbeats = session.is_live();
         sight.shows_voters |= self.is_presented || self.narrates_votes;
         sight.has_steppers =
             !self.is_figure && !self.has_votes && session.may_edit("weights") && has_weights(lab);

@@ -20,6 +20,7 @@ use crate::host::asked;
 use crate::host::{Host, PanelProps, Parting, Place, SequenceProps};
 use crate::platform::dom;
 use live::Live;
+pub(crate) use live::has_weights;
 use pointer::Pointer;
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet};
@@ -124,7 +125,7 @@ impl Hands {
                 .weights
                 .get(node.index())
                 .copied()
-                .filter(|_| live::has_weights(session.focused()))
+                .filter(|_| has_weights(session.focused()))
         });
         // A cluster's votes are changed beside its table.
         let has_table =

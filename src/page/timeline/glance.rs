@@ -12,10 +12,10 @@ use crate::platform::dom;
 use crate::words::moment;
 use quorate::draw::{Shape, label_room, pane_label, round};
 use quorate::explain::impairment;
-use quorate::model::{Lang, Time};
+use quorate::model::{Lang, Names, Time};
 use quorate::session::{Action, Session};
 use quorate::sim::Fault;
-use quorate::verdict::{Impairment, RunSummary};
+use quorate::verdict::{Impairment, ImpairmentKind, RunSummary};
 use quorate::view::{Lanes, Pane, WindowMark};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -304,9 +304,11 @@ fn windows(
             height: row - 3.0,
         };
         // A narrow box keeps the first word, which must be all of the listed nodes.
-        let label =
-            impairment(Impairment::of(fault, scenario.manner(fault), scenario.instances()).kind, lang)
-                .replace(", ", ",\u{a0}");
+        let kind = Impairment::of(fault, scenario.manner(fault), scenario.instances()).kind;
+        let mut label = impairment(kind, lang).replace(", ", ",\u{a0}");
+        if let (ImpairmentKind::CutOff(_), Some((last, _))) = (kind, Names::ids(&label).last()) {
+            label = label[..last.end].replace(' ', "\u{a0}") + &label[last.end..];
+        }
         let label = if movable { format!("{label} · {}", times(fault)) } else { label };
         Some(WindowMark {
             label: host.named(&label),

@@ -199,8 +199,10 @@ impl Protocol for PrimaryBackup {
         }
     }
 
-    fn layout(_config: &Config) -> crate::model::picture::Layout {
-        picture::layout()
+    fn layout(config: &Config) -> crate::model::picture::Layout {
+        let mut layout = picture::layout();
+        layout.ignores_votes = !config.set.wait;
+        layout
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

@@ -10,9 +10,8 @@ use crate::view::sequence::window;
 /// The most records that are read, so that the cost does not depend on the length of an outage.
 const RECORDS_MAX: usize = 1_000;
 
-/// Describes the first round that both begins and fails for lack of votes within a period. The answer stays the same as the
-/// period grows.
-pub(crate) fn first_failed_round(
+/// Describes the round that comes closest to its quorum among the first ones that begin and fail within a period.
+pub(crate) fn closest_failed_round(
     scenario: &Scenario,
     cluster: &dyn Cluster,
     (from, until): (Time, Time),
@@ -28,7 +27,8 @@ pub(crate) fn first_failed_round(
             .filter(|tally| tally.result != RoundResult::Won && tally.count.votes < tally.count.needed)?;
         Some((tally.end?, round, tally))
     });
-    let (end, round, tally) = failed.min_by_key(|(end, ..)| *end)?;
+    let (end, round, tally) =
+        failed.min_by_key(|(end, _, tally)| (tally.count.needed - tally.count.votes, *end))?;
     Some(words!(
         "at {ms} ms, {node} ended “{title}” with {votes} of the {needed} votes that it needed",
         ms = at_ms(run.time(end)),

@@ -41,7 +41,7 @@ mod votes;
 
 pub use bar::{DecidingRound, Share, VotesBar};
 pub(crate) use inquiry::{Edit, inquire};
-pub(crate) use live::first_failed_round;
+pub(crate) use live::closest_failed_round;
 
 use crate::explain::{self, Period};
 use crate::model::{Lang, Time};

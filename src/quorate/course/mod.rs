@@ -45,7 +45,7 @@ pub fn scenario_of(source: &str, lang: Lang) -> Result<Scenario, Refusal> {
     }
 }
 
-/// A small script that works, for free play.
+/// A small script that works, as the start of one's own protocol.
 #[must_use]
 pub fn example(lang: Lang) -> Scenario {
     exercises::EXAMPLE.skeleton(lang)

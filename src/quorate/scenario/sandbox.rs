@@ -75,7 +75,7 @@ impl Scenario {
         sandbox
     }
 
-    /// Another protocol's sandbox with these nodes, weights and faults; `None` if the nodes of either protocol have
+    /// Another protocol's sandbox with these nodes, votes and faults; `None` if the nodes of either protocol have
     /// different jobs, so that a fault would mean something else there.
     pub(crate) fn carried_to(&self, entry: &'static Entry) -> Option<Self> {
         if !self.entry.sandbox.is_symmetric || !entry.sandbox.is_symmetric || !self.twins.is_empty() {
@@ -83,6 +83,12 @@ impl Scenario {
         }
         let mut other = Self::sandbox_of(entry, self.weights.len());
         self.nodes().for_each(|node| other.weigh(node, self.weights[node.index()]));
+        // Phases are matched by their order, such as electing and then committing.
+        if self.thresholds.len() == other.thresholds.len() {
+            for phase in (0..self.thresholds.len()).filter(|phase| self.is_pinned(*phase)) {
+                other.pin(Some(phase), self.thresholds[phase]);
+            }
+        }
         other.names.clone_from(&self.names);
         other.set_faults(self.fault_entries());
         Some(other)
@@ -107,12 +113,17 @@ impl Scenario {
         run
     }
 
+    /// Removes the repairs after a time.
+    pub(crate) fn forget_repairs_after(&mut self, now: Time) {
+        for planned in &mut self.faults {
+            planned.fault.until.take_if(|until| *until > now);
+        }
+    }
+
     /// Removes the faults, repairs and manual actions after a time.
     pub(crate) fn forget_after(&mut self, now: Time) {
-        self.edit_faults(|faults| {
-            faults.retain(|entry| entry.fault.from <= now);
-            faults.iter_mut().for_each(|entry| _ = entry.fault.until.take_if(|until| *until > now));
-        });
+        self.edit_faults(|faults| faults.retain(|entry| entry.fault.from <= now));
+        self.forget_repairs_after(now);
         self.interventions.retain_mut(|action| {
             if let Intervention::Hold { until, .. } = action {
                 until.take_if(|until| *until > now);

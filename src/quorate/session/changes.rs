@@ -272,11 +272,11 @@ impl Session {
         }
         self.expect_edit(self.left_at.is_some() && self.headline_moment() == Some(self.playback.wanted));
         if Rc::ptr_eq(&opened, &self.opened) {
-            // Undoing a fresh start returns to the actions that were dropped.
-            self.playback.wanted = self
-                .playback
-                .wanted
-                .max(live_at.filter(|_| self.what_changed().is_none()).unwrap_or_default());
+            if let Some((live, at)) = self.live.as_mut().filter(|live| live.baseline.is_none()).zip(live_at) {
+                // Undoing a fresh start returns to the actions that were dropped.
+                live.reached = if back { at.max(self.playback.wanted) } else { at };
+                self.playback.wanted = live.reached;
+            }
             self.return_if_opened(&scenario);
             self.show(scenario);
         } else {

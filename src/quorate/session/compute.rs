@@ -149,11 +149,9 @@ impl Session {
     /// there at once. During a long one the old run stays on show, if `may_stay` and it has the same protocol
     /// and size. A run that did not change is kept.
     pub(super) fn recompute(&mut self, may_stay: bool) {
-        let horizon = self.live.as_mut().and_then(|live| {
-            live.restart(&self.scenario, self.playback.wanted);
-            live.horizon()
-        });
-        let (first, second) = parts(self.scenario());
+        let live = self.live.as_mut().map(|live| live.restart(&self.scenario, self.playback.wanted));
+        let horizon = self.live.as_ref().and_then(super::Live::horizon);
+        let (first, second) = parts(live.as_ref().unwrap_or(&self.scenario));
         // The explanation was about the previous run.
         (self.why, self.question) = (None, None);
         self.later.clear();

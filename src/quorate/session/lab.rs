@@ -122,9 +122,19 @@ impl Lab {
             None if self.progress == Progress::Running => &mut self.run,
             None => return Computed::Nothing,
         };
-        let mut progress = Service::advance_with(&mut **run, SLICE);
+        let mut advance = || {
+            // A link may name a moment beyond the size limit.
+            if self.is_growing
+                && run.memo().is_none()
+                && run.trace().records().len() >= super::live::RECORDS_MAX
+            {
+                run.extend(run.computed());
+            }
+            Service::advance_with(&mut **run, SLICE)
+        };
+        let mut progress = advance();
         while progress == Progress::Running && in_time() {
-            progress = Service::advance_with(&mut **run, SLICE);
+            progress = advance();
         }
         if progress == Progress::Running {
             return Computed::More;

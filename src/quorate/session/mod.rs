@@ -539,10 +539,10 @@ impl Session {
                 }
             }
         }
+        self.update_status();
         if !self.playback.playing {
             self.update_duration();
         }
-        self.update_status();
         std::mem::take(&mut self.changed)
     }
 

@@ -21,7 +21,7 @@ impl Session {
     pub(super) fn play(&mut self) {
         self.playback.proof = None;
         if self.is_live() {
-            self.grow_past(self.playback.wanted);
+            self.grow_past(self.end());
             self.selection = self.selection.of_scenario();
         } else if self.is_at_end() {
             self.narrator.forget();
@@ -57,8 +57,9 @@ impl Session {
         self.heading = (!is_there).then_some(Heading { to, then: None });
         self.playback.at = self.frame().at.0 as f64;
         self.playback.wanted = if is_there { self.frame().at } else { self.within(at) };
+        let limit = if self.computing().is_none() { self.limit() } else { Time(u64::MAX) };
         if let Some(live) = &mut self.live {
-            live.reached = live.reached.max(self.playback.wanted);
+            live.reached = live.reached.max(self.playback.wanted).min(limit);
         }
         self.changed.moment = true;
     }
@@ -98,6 +99,7 @@ impl Session {
             return;
         }
         self.focus = side;
+        self.live.iter_mut().for_each(|live| live.tracker.invalidate());
         // The number of an event means another one there.
         self.heading =
             self.heading.map(|heading| Heading { to: Moment::Time(self.playback.wanted), ..heading });

@@ -28,8 +28,7 @@ impl Session {
     /// Makes the tale again, as the run with the focus is another one.
     pub(super) fn tell_anew(&mut self) {
         self.untold = false;
-        if let Some(live) = &mut self.live {
-            live.tracker.invalidate();
+        if self.is_live() {
             self.narrator.clear();
             return self.judge();
         }

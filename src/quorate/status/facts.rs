@@ -1,8 +1,9 @@
 //! Reads the facts about a moment from the summary, the roles and the rounds.
 
 use super::{Facts, Now, Sides, State};
-use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{Health, NodeFrame};
+use crate::catalogue::Problem;
+use crate::model::{NodeId, NodeSet, OutageCause, Span, Time};
+use crate::sim::{Health, Kind, NodeFrame, Sieve, Timeout};
 use crate::verdict::{Connectivity, Impairment, OutagePhase, RequestOutcome, RunResult, Tenure};
 
 /// The age from which a successful request no longer shows that requests succeed.
@@ -18,12 +19,14 @@ impl Now<'_> {
         let has_office =
             |node: &NodeFrame| roles.get(usize::from(node.role)).is_some_and(|role| role.is_office());
         let claimants = self.running(|node| node.leads && has_office(node));
-        let has_led = self.summary.leaders.first().is_some_and(|first| first.from.1 <= self.frame.event);
+        let has_led = self.window.has_led
+            || self.summary.leaders.first().is_some_and(|first| first.from.1 <= self.frame.event);
         // A script has the role of a leader, whether or not it uses it.
         let needs_leader =
-            has_led || roles.iter().any(|role| role.is_office()) && !self.scenario.has_script();
-        let connectivity = Connectivity::at(self.run, needs_leader, at);
-        let (writers, outage) = (connectivity.writers(), self.outage());
+            roles.iter().any(|role| role.is_office()) && (has_led || !self.scenario.has_script());
+        let connectivity = Connectivity::within(self.run, self.window, needs_leader, at);
+        let (shard, outage) = self.outage().or_else(|| self.unrefuted_lack(&connectivity)).unzip();
+        let writers: NodeSet = connectivity.writers().iter().map(|(node, _)| *node).collect();
         let state =
             self.result().unwrap_or_else(|| match outage.map(|phase| phase.cause.without_elections()) {
                 Some(OutageCause::Other) => State::Failing,
@@ -32,27 +35,35 @@ impl Now<'_> {
                 None => self.evidence(),
             });
         let lacks_quorum = matches!(state, State::Outage(OutageCause::NoQuorum(_)));
-        let leaders =
-            match lacks_quorum || state == State::Outage(OutageCause::NoLeader) || !writers.is_empty() {
-                true => claimants.and(writers.iter().map(|(node, _)| *node).collect()),
-                false => claimants,
-            };
+        let is_stale = |node: &NodeFrame| {
+            let own =
+                self.summary.shards.iter().copied().find(|shard| shard.contains(node.id)).unwrap_or_default();
+            let is_leaderless =
+                shard == Some(own) && (lacks_quorum || state == State::Outage(OutageCause::NoLeader));
+            let successors = writers.or(claimants.and(self.running(|other| other.epoch > node.epoch)));
+            !writers.contains(node.id) && (is_leaderless || !successors.and(own).is_empty())
+        };
+        let stale_leaders = claimants.and(self.running(is_stale));
         let is_available = matches!(state, State::Unconfirmed | State::Serving | State::Failing);
-        let sides = connectivity.sides(&self.summary.shards).filter(|_| is_available).and_then(
-            |[available, others]| {
-                let excluded = others.and(self.running(|_| true));
-                let votes = connectivity.margin().map(|(votes, _, total)| (votes, total));
-                (!excluded.is_empty()).then_some(Sides { available, excluded, votes })
-            },
-        );
+        let sides = self.sides(&connectivity).filter(|_| is_available);
+        let useful = self.running(|node| sides.is_none_or(|sides| !sides.excluded.contains(node.id)));
         let is_blocked = |own: &&Tenure| {
             own.from.1 <= self.frame.event && own.until.is_none_or(|(_, event)| event > self.frame.event)
         };
         let in_doubt: NodeSet = self.summary.in_doubt.iter().filter(is_blocked).map(|own| own.node).collect();
         Facts {
             state,
-            leaders,
-            stale_leaders: claimants.minus(leaders),
+            leaders: claimants.minus(stale_leaders),
+            stale_leaders,
+            shard: shard.filter(|_| self.summary.shards.len() > 1),
+            lack: self
+                .summary
+                .shards
+                .iter()
+                .filter(|_| matches!(state, State::Chosen(_)))
+                .find_map(|shard| connectivity.outage(*shard)),
+            is_misdirected: state == State::Failing
+                && self.last_unanswering().is_some_and(|node| !useful.contains(node)),
             faults: self
                 .past_faults()
                 .filter(|fault| fault.overlaps(at, at))
@@ -61,10 +72,37 @@ impl Now<'_> {
             sides,
             in_doubt: in_doubt.and(self.running(|_| outage.is_some())),
             failed_round: outage.filter(|_| lacks_quorum).and_then(|phase| {
-                crate::cause::first_failed_round(self.scenario, self.run, (phase.from.0, at))
+                crate::cause::closest_failed_round(
+                    self.scenario,
+                    self.run,
+                    (phase.from.0.max(self.last_change()), at),
+                )
             }),
             violation: self.run.violations().iter().position(|violation| violation.event <= self.frame.event),
         }
+    }
+
+    /// The sides of a partition. A Byzantine node and its twin can be on both, so such a run has none.
+    fn sides(&self, connectivity: &Connectivity<'_>) -> Option<Sides> {
+        let [available, others] =
+            connectivity.sides(&self.summary.shards).filter(|_| self.scenario.twins.is_empty())?;
+        let excluded = Some(others.and(self.running(|_| true))).filter(|nodes| !nodes.is_empty())?;
+        let margin = connectivity.margin().filter(|_| self.summary.shards.len() == 1);
+        Some(Sides { available, excluded, votes: margin.map(|(votes, _, total)| (votes, total)) })
+    }
+
+    /// The timeouts of clients up to now.
+    fn timeouts(&self) -> &[Timeout] {
+        let all = self.run.history().timeouts();
+        &all[..all.partition_point(|timeout| timeout.at <= self.frame.at)]
+    }
+
+    /// The node that was asked last before the latest timeout.
+    fn last_unanswering(&self) -> Option<NodeId> {
+        let (trace, at) = (self.run.trace(), self.timeouts().last()?.at);
+        let call =
+            trace.last(0..trace.after(at), &Sieve::of(&[Kind::Call]), &mut |_, call| call.at() < at)?;
+        Some(trace.records()[call].node)
     }
 
     /// The running nodes that pass a test.
@@ -78,10 +116,23 @@ impl Now<'_> {
         self.summary.impairments.iter().filter(|fault| fault.from <= self.frame.at)
     }
 
-    /// The present phase of an outage, if there is one.
-    fn outage(&self) -> Option<OutagePhase> {
+    /// The shard and the present phase of an outage, if there is one.
+    fn outage(&self) -> Option<(NodeSet, OutagePhase)> {
         let outage = self.summary.outages.iter().rfind(|outage| outage.covers(self.frame.at))?;
-        outage.phases.iter().rfind(|phase| phase.from.0 <= self.frame.at).copied()
+        outage.phases.iter().rfind(|phase| phase.from.0 <= self.frame.at).map(|phase| (outage.shard, *phase))
+    }
+
+    /// What a shard lacks although the summary has no outage. A request that collected some of its votes before the last fault
+    /// refutes an outage there, but does not show that a new one can succeed.
+    fn unrefuted_lack(&self, connectivity: &Connectivity<'_>) -> Option<(NodeSet, OutagePhase)> {
+        let since = self.past_faults().map(|fault| fault.from).max()?;
+        let (shard, cause) =
+            self.summary.shards.iter().find_map(|shard| Some((*shard, connectivity.outage(*shard)?)))?;
+        let mut later = self.summary.requests.iter().rev().take_while(|one| one.operation.called >= since);
+        let is_refuted =
+            later.any(|one| one.is_write() && one.succeeded().is_some_and(|at| at <= self.frame.at));
+        (!is_refuted)
+            .then(|| (shard, OutagePhase { from: (since, self.run.trace().events_until(since)), cause }))
     }
 
     /// The state of a moment that is not about requests.
@@ -103,20 +154,21 @@ impl Now<'_> {
     }
 
     /// The time of the last fault, change of leader or end of an outage.
-    fn last_change(&self) -> Option<Time> {
+    fn last_change(&self) -> Time {
         let is_past = |at: &Time| *at <= self.frame.at;
         let leader = self.summary.leaders.iter().map(|tenure| tenure.from.0).rfind(is_past);
         let outage = self.summary.outages.iter().map(|outage| outage.until).filter(is_past);
-        self.past_faults().map(|fault| fault.from).chain(leader).chain(outage).max()
+        self.past_faults().map(|fault| fault.from).chain(leader).chain(outage).max().unwrap_or_default()
     }
 
     /// What the latest writes show.
     fn evidence(&self) -> State {
         let (now, all) = (self.frame.at, &self.summary.requests);
-        let changed = self.last_change().unwrap_or_default();
+        let changed = self.last_change();
         let sent = &all[..all.partition_point(|one| one.operation.called <= now)];
         let latest = sent.iter().rev().take(REQUESTS_MAX).filter(|one| one.is_write());
-        let may_vote_no = self.run.write_paths().last().is_some_and(|change| change.path.may_vote_no);
+        // A motion that is rejected has been decided all the same.
+        let may_vote_no = self.scenario.entry.about.solves == [Problem::Vote];
         let (mut success, mut failures) = (None, Vec::new());
         for (request, at) in latest.filter_map(|one| Some((one, one.ended().filter(|at| *at <= now)?))) {
             if request.succeeded().is_none() && !(may_vote_no && request.outcome == RequestOutcome::Refused) {
@@ -126,9 +178,7 @@ impl Now<'_> {
                 success = success.max(Some(at));
             }
         }
-        let timeouts = self.run.history().timeouts();
-        let timeouts = &timeouts[..timeouts.partition_point(|timeout| timeout.at <= now)];
-        failures.extend(timeouts.iter().rev().take(FAILURES_LEAST).map(|timeout| timeout.at));
+        failures.extend(self.timeouts().iter().rev().take(FAILURES_LEAST).map(|timeout| timeout.at));
         failures.retain(|at| *at > success.unwrap_or(changed));
         match failures.len() {
             0 if success.is_some_and(|at| now - at < EVIDENCE_MAX) => State::Serving,

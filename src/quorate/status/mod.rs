@@ -7,17 +7,19 @@ crate::model::translations!(crate::status);
 
 mod facts;
 mod suggestion;
+mod tracker;
 mod wording;
 
 pub use suggestion::Suggestion;
+pub(crate) use tracker::Tracker;
+pub use tracker::fill;
 pub use wording::introduction;
 
-use crate::model::late::{Functions, Late};
 use crate::model::picture::Layout;
-use crate::model::{NodeSet, OutageCause, Time, Value};
+use crate::model::{NodeSet, OutageCause, Value};
 use crate::scenario::{Scenario, Words};
 use crate::sim::{Cluster, Frame};
-use crate::verdict::{ImpairmentKind, RunSummary};
+use crate::verdict::{ImpairmentKind, RunSummary, Window};
 
 /// The main fact about a moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,7 +70,13 @@ pub struct Facts {
     pub sides: Option<Sides>,
     /// The running participants that an outage keeps in doubt.
     pub in_doubt: NodeSet,
-    /// The first round that has failed for lack of a quorum in the present outage, as a clause.
+    /// The shard that has an outage, if there are several.
+    pub shard: Option<NodeSet>,
+    /// What a new round would lack, once a value has been chosen.
+    pub lack: Option<OutageCause>,
+    /// Whether requests are failing, and the last one to time out was sent to a node that is stopped or excluded.
+    pub is_misdirected: bool,
+    /// A round that has failed for lack of a quorum under the present faults, as a clause.
     pub failed_round: Option<Words>,
     /// The index of the first violation, if it has happened by now.
     pub violation: Option<usize>,
@@ -95,75 +103,5 @@ struct Now<'a> {
     run: &'a dyn Cluster,
     frame: &'a Frame,
     summary: &'a RunSummary,
-}
-
-/// The code that the first download of the page does without.
-struct Later {
-    summary: fn(&dyn Cluster) -> RunSummary,
-    status: fn(&Now<'_>) -> Status,
-}
-
-impl Functions for Later {
-    const TABLE: &'static Self = &Self {
-        summary: RunSummary::so_far,
-        status: |now| {
-            let facts = now.facts();
-            let [headline, detail] = now.wording(&facts);
-            Status { headline, detail, suggestion: now.suggestion(&facts), facts }
-        },
-    };
-}
-
-static LATER: Late<Later> = Late::empty();
-
-/// Makes the status available in a page that is split into parts.
-pub fn fill() {
-    LATER.fill();
-}
-
-/// Keeps the summary and the status of a live run, and computes them only when they can have changed.
-#[derive(Default)]
-pub(crate) struct Tracker {
-    summary: Option<RunSummary>,
-    status: Option<Status>,
-    /// The event that the status is about, and the time if a violation happens just then; `None` if the run has changed since.
-    key: Option<(u32, Option<Time>)>,
-}
-
-impl Tracker {
-    pub(crate) const fn status(&self) -> Option<&Status> {
-        self.status.as_ref()
-    }
-
-    pub(crate) const fn summary(&self) -> Option<&RunSummary> {
-        self.summary.as_ref()
-    }
-
-    /// Notes that the run has grown or was replaced.
-    pub(crate) const fn invalidate(&mut self) {
-        self.key = None;
-    }
-
-    /// Follows the run to a moment, and returns whether the sentences have changed.
-    pub(crate) fn update(
-        &mut self,
-        scenario: &Scenario,
-        layout: &Layout,
-        run: &dyn Cluster,
-        frame: &Frame,
-    ) -> bool {
-        let violated = run.violations().iter().map(|violation| violation.at).find(|at| *at == frame.at);
-        let key = Some((frame.event, violated));
-        let Some(later) = LATER.get().filter(|_| self.key != key) else { return false };
-        if std::mem::replace(&mut self.key, key).is_none() {
-            self.summary = None;
-        }
-        let summary = self.summary.get_or_insert_with(|| (later.summary)(run));
-        let status = (later.status)(&Now { scenario, layout, run, frame, summary });
-        let is_same = self
-            .status()
-            .is_some_and(|old| (&old.headline, &old.detail) == (&status.headline, &status.detail));
-        self.status = Some(status);
-        !is_same
-    }
+    window: &'a Window,
 }

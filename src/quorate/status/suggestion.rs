@@ -2,7 +2,7 @@
 
 use super::{Facts, Now, State};
 use crate::catalogue::Problem;
-use crate::model::{NodeId, NodeSet};
+use crate::model::{NodeId, NodeSet, OutageCause, PROMOTE};
 use crate::verdict::ImpairmentKind;
 use crate::view::weights_matter;
 
@@ -15,6 +15,8 @@ pub enum Suggestion {
     Restart(NodeId),
     /// Resume a node that is paused.
     Resume(NodeId),
+    /// Promote a replica, with the code of the timer that stands for that command.
+    Promote(NodeId, u8),
     /// Cut these nodes off.
     Split(NodeSet),
     /// End all faults of the network.
@@ -50,10 +52,15 @@ impl Now<'_> {
         if matches!(facts.state, State::Violated(_)) {
             return Suggestion::StartAgain;
         }
-        if matches!(facts.state, State::Chosen(_)) && self.scenario.entry.about.solves == [Problem::Value] {
+        if matches!(facts.state, State::Chosen(_))
+            && facts.lack.is_none()
+            && self.scenario.entry.about.solves == [Problem::Value]
+        {
             return self.next_proposer().map_or(Suggestion::StartAgain, Suggestion::Propose);
         }
-        if let Some(repair) = facts.faults.iter().rev().find_map(|fault| repair(*fault)) {
+        if let Some(repair) =
+            self.promotion(facts).or_else(|| facts.faults.iter().rev().find_map(|fault| repair(*fault)))
+        {
             return repair;
         }
         if matches!(facts.state, State::Averaging(Some(_))) {
@@ -61,27 +68,45 @@ impl Now<'_> {
         }
         let tried = Vec::from_iter(self.past_faults().filter_map(|fault| repair(fault.kind)));
         let (leader, voters) = (facts.leaders.iter().next(), self.run.rule().voters());
-        let has_votes = weights_matter(self.run.spec(), self.layout)
-            && !self.layout.has_numbers
-            && self.scenario.quorums.is_none();
-        let is_unweighted = self.scenario.weights.iter().all(|weight| *weight <= 1);
-        let first = leader.or(voters.iter().next()).filter(|_| voters.len() > 1);
-        match first.filter(|_| tried.iter().any(|repair| *repair != Suggestion::Heal)) {
+        let has_votes = weights_matter(self.run.spec(), self.layout) && self.scenario.quorums.is_none();
+        let heavy =
+            self.scenario.heaviest().filter(|node| has_votes && self.scenario.weights[node.index()] > 1);
+        // A partition shows best what other weights or thresholds do.
+        let is_reconfigured = heavy.is_some()
+            || (0..self.scenario.thresholds.len()).any(|phase| self.scenario.is_pinned(phase));
+        let first = heavy.or(leader).or(voters.iter().next()).filter(|_| voters.len() > 1);
+        match first.filter(|_| is_reconfigured || tried.iter().any(|repair| *repair != Suggestion::Heal)) {
             Some(first) if !tried.contains(&Suggestion::Heal) => {
                 let others = voters.iter().filter(|node| *node != first);
                 Suggestion::Split(
                     [first].into_iter().chain(others).take(((voters.len() - 1) / 2).max(1)).collect(),
                 )
             }
-            Some(first) if has_votes && is_unweighted => Suggestion::AddVote(first),
+            Some(first) if has_votes && heavy.is_none() => Suggestion::AddVote(first),
             Some(_) | None => Suggestion::Crash(leader),
         }
+    }
+
+    /// The replica with the longest log, if there is no leader and only an operator can appoint one.
+    fn promotion(&self, facts: &Facts) -> Option<Suggestion> {
+        let is_manual = self.layout.promotes
+            && self.frame.nodes.iter().all(|node| self.run.inspect(node.id).log.is_some());
+        let timer = self
+            .run
+            .spec()
+            .timer(PROMOTE)
+            .filter(|_| is_manual && facts.state == State::Outage(OutageCause::NoLeader))?;
+        let replicas = self.running(|node| !node.leads);
+        Some(Suggestion::Promote(
+            replicas.iter().max_by_key(|node| self.frame.nodes[node.index()].last)?,
+            timer,
+        ))
     }
 
     /// The running proposers take turns. If any nodes have no votes, only those propose.
     fn next_proposer(&self) -> Option<NodeId> {
         let proposers = self.running(|node| node.weight == 0 || !self.scenario.weights.contains(&0));
-        let sent = self.summary.requests.partition_point(|one| one.operation.called <= self.frame.at);
+        let sent = self.run.history().operations().partition_point(|one| one.called <= self.frame.at);
         proposers.iter().nth(sent % proposers.len().max(1))
     }
 }

@@ -27,8 +27,8 @@ fn about(nodes: NodeSet, [one, many]: [Text; 2], lang: Lang) -> Option<String> {
 
 fn sides(Sides { available, excluded, votes }: Sides, lang: Lang) -> String {
     let text = match available.len() {
-        1 => text!("{nodes} alone carries on against {others}"),
-        _ => text!("{count} nodes ({nodes}) carry on against {others}"),
+        1 => text!("{nodes} alone carries on against the other {others}"),
+        _ => text!("{count} nodes ({nodes}) carry on against the other {others}"),
     };
     let nodes = listed_with_and(available, lang);
     let sides =
@@ -41,10 +41,12 @@ fn sides(Sides { available, excluded, votes }: Sides, lang: Lang) -> String {
 
 /// The faults that the sides of a partition do not already show.
 fn faults(facts: &Facts, lang: Lang) -> Vec<String> {
-    let (mut down, mut clauses) = (NodeSet::EMPTY, Vec::new());
+    let (mut down, mut paused, mut clauses) = (NodeSet::EMPTY, NodeSet::EMPTY, Vec::new());
     for fault in &facts.faults {
         if let ImpairmentKind::Down(node) = fault {
             down.insert(*node);
+        } else if let ImpairmentKind::Paused(node) = fault {
+            paused.insert(*node);
         } else if facts.sides.is_none() || !matches!(fault, ImpairmentKind::CutOff(_)) {
             clauses.push(explain::impairment(*fault, lang));
         }
@@ -55,6 +57,7 @@ fn faults(facts: &Facts, lang: Lang) -> Vec<String> {
     }
     about(down, [text!("{nodes} is down"), text!("{nodes} are down")], lang)
         .into_iter()
+        .chain(about(paused.minus(down), [text!("{nodes} is paused"), text!("{nodes} are paused")], lang))
         .chain(clauses)
         .collect()
 }
@@ -65,14 +68,28 @@ impl Now<'_> {
         let is_calm = self.past_faults().next().is_none()
             && facts.violation.is_none()
             && !matches!(facts.state, State::Outage(_) | State::Failing);
-        let introduction = |lang| introduction(self.scenario, lang).filter(|_| is_calm);
-        let headline = Words::each(|lang| introduction(lang).unwrap_or_else(|| self.headline(facts, lang)));
+        // An earlier violation matters more than anything that works now.
+        let violated = facts
+            .violation
+            .filter(|_| !matches!(facts.state, State::Violated(_)))
+            .map(|index| &self.run.violations()[index]);
+        let lead = |lang| match violated {
+            Some(own) => Some(said!(
+                lang,
+                "“{name}” was violated at {ms} ms.",
+                name = own.property.name,
+                ms = ms(Span(own.at.0))
+            )),
+            None => introduction(self.scenario, lang).filter(|_| is_calm),
+        };
+        let headline = Words::each(|lang| lead(lang).unwrap_or_else(|| self.headline(facts, lang)));
         let detail = Words::each(|lang| {
             let mut sentences = self.details(facts, lang);
-            if introduction(lang).is_some() {
+            if lead(lang).is_some() {
                 sentences.insert(0, self.headline(facts, lang));
             } else if is_calm && sentences.is_empty() {
-                sentences.push(crate::tell::first_sentence(self.run.spec().summary.get(lang)).to_owned());
+                let (name, summary) = (self.run.spec().name.get(lang), self.run.spec().summary.get(lang));
+                sentences.push([name, lang.marks().colon, crate::tell::first_sentence(summary)].concat());
             }
             sentences.join(lang.marks().space)
         });
@@ -88,9 +105,9 @@ impl Now<'_> {
                 text!("waiting for the next transaction to commit"),
             ],
             [Problem::Lock, ..] => [
-                text!("lock requests succeed"),
-                text!("new lock requests cannot succeed"),
-                text!("waiting for the next lock request to succeed"),
+                text!("writes under the lock succeed"),
+                text!("new writes under the lock cannot succeed"),
+                text!("waiting for the next write under the lock to succeed"),
             ],
             [Problem::Vote] => [
                 text!("motions are being decided"),
@@ -123,13 +140,25 @@ impl Now<'_> {
             State::Starting => said!(lang, "there is no leader yet"),
             State::Unconfirmed => leads.clone().unwrap_or(waiting),
             State::Serving => after_leader(text!("{leads}, and {clause}"), succeed),
+            State::Failing if facts.is_misdirected => {
+                after_leader(but, said!(lang, "the client has been asking nodes that are stopped or cut off"))
+            }
             State::Failing => {
                 after_leader(but, said!(lang, "the latest requests timed out or were rejected"))
             }
-            State::Outage(cause) => after_leader(
-                but,
-                said!(lang, "{blocked}, because {cause}", blocked, cause = explain::cause(cause, lang)),
-            ),
+            State::Outage(cause) => {
+                let clause =
+                    said!(lang, "{blocked}, because {cause}", blocked, cause = explain::cause(cause, lang));
+                match facts.shard {
+                    Some(shard) => said!(
+                        lang,
+                        "in the shard of {nodes}, {clause}",
+                        nodes = listed_with_and(shard, lang),
+                        clause
+                    ),
+                    None => after_leader(but, clause),
+                }
+            }
             State::Chosen(value) => Fact::Result(Some(RunResult::Chosen(value))).clause(lang),
             State::Averaging(None) => said!(lang, "the nodes still have different values"),
             State::Averaging(Some(hundredths)) => said!(
@@ -145,7 +174,7 @@ impl Now<'_> {
         if let State::Violated(index) = facts.state {
             let violation = &self.run.violations()[index];
             let violated = sentence(Fact::Violation(Some(violation.property)).clause(lang), lang);
-            return vec![violated, view::of_violation(violation, lang).small];
+            return vec![violated, sentence(view::of_violation(violation, lang).small, lang)];
         }
         let mut clauses = Vec::from_iter(facts.sides.map(|own| sides(own, lang)));
         clauses.extend(faults(facts, lang));
@@ -156,16 +185,8 @@ impl Now<'_> {
         clauses.extend(about(facts.stale_leaders, stale, lang));
         clauses.extend((!facts.in_doubt.is_empty()).then(|| Fact::InDoubt(facts.in_doubt).clause(lang)));
         clauses.extend(facts.failed_round.as_ref().map(|round| round.get(lang).to_owned()));
-        clauses.extend(self.outvoted(facts, lang));
-        clauses.extend(facts.violation.map(|index| {
-            let violation = &self.run.violations()[index];
-            said!(
-                lang,
-                "“{name}” was violated at {ms} ms",
-                name = violation.property.name,
-                ms = ms(Span(violation.at.0))
-            )
-        }));
+        clauses.extend(self.outvoted(facts, lang).filter(|_| facts.violation.is_none()));
+        clauses.extend(facts.lack.map(|lack| explain::cause(lack, lang)));
         clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
     }
 

@@ -1,5 +1,6 @@
 //! Follows the roles and links of a run, and says whether a shard could acknowledge a write at a moment.
 
+use super::Window;
 use crate::model::{Manner, NodeId, NodeSet, OutageCause, Rule, Span, Time, WritePath};
 use crate::sim::{Cluster, Detail, Kind, PathChange, Reach, Record, Weather};
 
@@ -32,6 +33,8 @@ pub(crate) struct Connectivity<'a> {
     needs_leader: bool,
     nodes: Vec<Node<'a>>,
     faults: Weather,
+    /// The nodes that have been servers.
+    servers: NodeSet,
 }
 
 impl<'a> Connectivity<'a> {
@@ -39,19 +42,27 @@ impl<'a> Connectivity<'a> {
         let (rule, count) = (run.rule(), run.rule().nodes());
         let ((epoch, leads, is_candidate), reach) = (Default::default(), NodeSet::full(count));
         let node = Node { path: WritePath::NONE, rule, epoch, leads, is_candidate, reach };
-        Self { run, needs_leader, nodes: vec![node; count], faults: Weather::new(count) }
+        Self {
+            run,
+            needs_leader,
+            nodes: vec![node; count],
+            faults: Weather::new(count),
+            servers: NodeSet::EMPTY,
+        }
     }
 
     /// The state at a time.
     pub(crate) fn at(run: &'a dyn Cluster, needs_leader: bool, at: Time) -> Self {
+        Self::within(run, &Window::default(), needs_leader, at)
+    }
+
+    /// The state at a time in a window.
+    pub(crate) fn within(run: &'a dyn Cluster, window: &Window, needs_leader: bool, at: Time) -> Self {
         let (trace, mut state) = (run.trace(), Self::new(run, needs_leader));
-        for index in trace.select(0..trace.after(at), &[Kind::Fault, Kind::Role], &[]) {
+        for index in window.records(run, &[Kind::Fault, Kind::Role], trace.after(at)) {
             state.apply(&trace.records()[index]);
         }
-        run.write_paths()
-            .iter()
-            .take_while(|change| change.at <= at)
-            .for_each(|change| state.set_path(change));
+        window.paths(run).take_while(|change| change.at <= at).for_each(|change| state.set_path(change));
         state
     }
 
@@ -81,6 +92,9 @@ impl<'a> Connectivity<'a> {
     pub(super) fn set_path(&mut self, change: &'a PathChange) {
         let node = &mut self.nodes[change.node.index()];
         (node.path, node.rule) = (change.path, &change.rule);
+        if change.path.is_server {
+            self.servers.insert(change.node);
+        }
     }
 
     fn update_reach(&mut self) {
@@ -154,14 +168,8 @@ impl<'a> Connectivity<'a> {
     pub(crate) fn sides(&self, shards: &[NodeSet]) -> Option<[NodeSet; 2]> {
         let served = self.served(shards);
         let is_split = self.writers().iter().all(|(_, reach)| !served.minus(*reach).is_empty());
-        let servers: NodeSet = self
-            .run
-            .write_paths()
-            .iter()
-            .filter(|change| change.path.is_server)
-            .map(|change| change.node)
-            .collect();
-        Some([served, servers.minus(served)]).filter(|sides| !is_split && !sides.contains(&NodeSet::EMPTY))
+        Some([served, self.servers.minus(served)])
+            .filter(|sides| !is_split && !sides.contains(&NodeSet::EMPTY))
     }
 
     /// The votes that a node which could acknowledge a write reaches, the votes that it needs, and the total. Of several such

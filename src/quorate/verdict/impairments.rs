@@ -1,7 +1,7 @@
 //! What the faults of a run do to the cluster, and when.
 
 use crate::model::{Manner, NodeId, NodeSet, Time};
-use crate::sim::{Fault, FaultKind};
+use crate::sim::{Cluster, Fault, FaultKind};
 
 /// The state in which a fault keeps nodes or links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,6 +69,12 @@ impl Impairment {
             FaultKind::Jump { nodes, .. } => ImpairmentKind::WrongClock(nodes),
         };
         Self { kind, from: fault.from, until: fault.until }
+    }
+
+    /// Those of the faults that begin within a run.
+    pub(super) fn all(run: &dyn Cluster) -> Vec<Self> {
+        let faults = run.plan().faults.iter().filter(|fault| fault.from <= run.computed());
+        faults.map(|fault| Self::of(fault, run.plan().manner(fault), run.rule().nodes())).collect()
     }
 
     /// Whether it is in effect at any time from `from` to `until`, both included.

@@ -81,7 +81,7 @@ fn missing(run: &dyn Cluster, held: &Holdings) -> Option<Vec<u32>> {
 /// The acknowledged writes that the last leader lacks, so that the cluster went on without them. A leader that merely lags
 /// violates nothing. `None` if there is no such leader, or its log is no longer the one with which it led.
 fn abandoned(run: &dyn Cluster, end: &dyn Continuation) -> Option<Vec<u32>> {
-    let leaders = tenures::leaders(run).into_iter();
+    let leaders = tenures::leaders(run, &super::Window::default()).into_iter();
     let leader = leaders
         .filter(|leader| !run.rule().liars().contains(leader.node))
         .max_by_key(|leader| leader.epoch)?;

@@ -5,14 +5,16 @@ crate::model::translations!(crate::verdict);
 
 mod configuration;
 mod connectivity;
-mod excerpt;
+
 mod impairments;
 mod lost;
 mod outages;
 mod peak;
+mod recent;
 mod requests;
 mod summary;
 mod tenures;
+mod window;
 
 pub use crate::check::Service;
 pub use configuration::{Configuration, Gap};
@@ -20,9 +22,11 @@ pub(crate) use connectivity::Connectivity;
 pub use impairments::{Impairment, ImpairmentKind};
 pub use outages::{Outage, OutagePhase};
 pub(crate) use peak::Peak;
+pub(crate) use recent::Recent;
 pub use requests::{Request, RequestOutcome};
 pub use summary::{RunResult, RunSummary};
 pub use tenures::Tenure;
+pub(crate) use window::Window;
 
 use crate::check::{all_left_behind, is_stuck};
 use crate::model::{Lang, NodeSet, PropertyWord, Standing, Text, Time, Undecided};

@@ -4,7 +4,7 @@
 //! word: a write that succeeds refutes an outage, and writes that keep failing show one that the reach of the nodes does not explain.
 
 use super::connectivity::Connectivity;
-use super::{Request, RequestOutcome};
+use super::{Request, RequestOutcome, Window};
 use crate::check::{Service, shards, writes_end};
 use crate::model::{NodeSet, OutageCause, Span, Time};
 use crate::sim::{ClientPlan, Cluster, FaultKind, Kind, Operation, Record, Sieve};
@@ -137,9 +137,10 @@ impl Outage {
     }
 }
 
-/// Returns the outages of a run, by their start. If the verdict is that it `ends_stuck`, one of them lasts to its end.
+/// Returns the outages in a window of a run, by their start. If the verdict is that it `ends_stuck`, one of them lasts to its end.
 pub(super) fn find(
     run: &dyn Cluster,
+    window: &Window,
     requests: &[Request],
     has_led: bool,
     service: Service,
@@ -153,7 +154,7 @@ pub(super) fn find(
     let needs_leader = run.spec().roles.iter().any(|role| role.is_office())
         && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
     let mut outages: Vec<Outage> = Vec::new();
-    let state = |at: Time| Connectivity::at(run, needs_leader, at);
+    let state = |at: Time| Connectivity::within(run, window, needs_leader, at);
     // The first moment of a gap at which something hinders writes, with the cause.
     let hindrance = |(from, until): (Time, Time)| {
         let starts = run.plan().faults.iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
@@ -167,7 +168,7 @@ pub(super) fn find(
             (election + GAP_MAX < outage.until).then(|| hindrance((election, outage.until)))??;
         state(from + Span(GAP_MAX.0 / 2)).hindrance(&shards).and(outage.within(from, outage.until, run))
     };
-    let of_shards = infer(run, &shards, needs_leader);
+    let of_shards = infer(run, window, &shards, needs_leader);
     for (index, inferred) in of_shards.iter().enumerate() {
         let is_own = |one: &&Request| {
             let mut keys = one.operation.command.op.writes().into_iter().flatten();
@@ -194,10 +195,10 @@ pub(super) fn find(
             )
         };
         let observed = |gap, cause| Outage::observed(shards[index], gap, cause, run);
-        for gap in unexplained(explained(&own), &writes, is_stuck, run) {
+        for gap in unexplained(explained(&own), &writes, is_stuck, run, window) {
             own.push(observed(gap, hindrance(gap).map_or(OutageCause::Other, |(_, cause)| cause)));
         }
-        for (called, gap) in long_gaps(explained(&own), &writes, run) {
+        for (called, gap) in long_gaps(explained(&own), &writes, run, window) {
             // A client that only asks nodes which cannot serve it says nothing about the links.
             let is_received = &mut |_, call: &Record| state(call.at()).served(&shards).contains(call.node);
             let calls = [called, Time(gap.1.0 - GAP_MAX.0 / 2)]
@@ -211,7 +212,7 @@ pub(super) fn find(
         }
         own.sort_by_cached_key(|outage| outage.from().0);
         own.dedup_by(|next, last| last.absorb(next));
-        outages.extend(own.iter().filter_map(|outage| outage.within(Time(0), end, run)));
+        outages.extend(own.iter().filter_map(|outage| outage.within(window.from, end, run)));
     }
     if ends_stuck && end == run.computed() && outages.iter().all(|outage| outage.end_event.is_some()) {
         let state = state(end);
@@ -240,13 +241,13 @@ fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster
 }
 
 /// Returns the intervals of each shard in which no node has what it needs, start-up included.
-fn infer(run: &dyn Cluster, shards: &[NodeSet], needs_leader: bool) -> Vec<Vec<Outage>> {
+fn infer(run: &dyn Cluster, window: &Window, shards: &[NodeSet], needs_leader: bool) -> Vec<Vec<Outage>> {
     let (trace, end) = (run.trace(), run.computed());
     let kinds: &[Kind] = if needs_leader { &[Kind::Fault, Kind::Role] } else { &[Kind::Fault] };
-    let indices = trace.select(0..usize::MAX, kinds, &[]);
+    let indices = window.records(run, kinds, usize::MAX);
     let mut records =
         indices.into_iter().map(|index| (trace.event_of(index), &trace.records()[index])).peekable();
-    let mut paths = run.write_paths().iter().peekable();
+    let mut paths = window.paths(run).peekable();
     let mut state = Connectivity::new(run, needs_leader);
     let mut found: Vec<Vec<Outage>> = vec![Vec::new(); shards.len()];
     loop {
@@ -260,7 +261,7 @@ fn infer(run: &dyn Cluster, shards: &[NodeSet], needs_leader: bool) -> Vec<Vec<O
             state.set_path(change);
         }
         for (shard, outages) in shards.iter().zip(&mut found) {
-            note(outages, *shard, state.outage(*shard), (at, event), end);
+            note(outages, *shard, state.outage(*shard), (at.max(window.from), event), end);
         }
     }
 }
@@ -337,8 +338,12 @@ fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Clus
 }
 
 /// The writes that get their result, each with the time. Where nodes may vote no, a rejection is a result too.
-fn served<'a>(writes: &[&'a Request], run: &dyn Cluster) -> impl Iterator<Item = (&'a Request, Time)> {
-    let may_vote_no = run.write_paths().iter().any(|change| change.path.may_vote_no);
+fn served<'a>(
+    writes: &[&'a Request],
+    run: &dyn Cluster,
+    window: &Window,
+) -> impl Iterator<Item = (&'a Request, Time)> {
+    let may_vote_no = window.paths(run).any(|change| change.path.may_vote_no);
     writes.iter().filter_map(move |one| {
         let is_rejected = may_vote_no && one.outcome == RequestOutcome::Refused;
         Some((*one, one.succeeded().or(one.ended().filter(|_| is_rejected))?))
@@ -352,22 +357,23 @@ fn unexplained(
     writes: &[&Request],
     is_stuck: bool,
     run: &dyn Cluster,
+    window: &Window,
 ) -> Vec<(Time, Time)> {
     let (plan, history, end) = (run.plan(), run.history(), run.computed());
     // A client that waits for a lock times out too.
-    let has_locks = run.write_paths().iter().any(|change| change.lock.is_some());
-    if !is_stuck && (has_locks || history.timeouts().len() < 2 * run.rule().nodes()) {
+    let has_locks = window.paths(run).any(|change| change.lock.is_some());
+    if !is_stuck && (has_locks || window.timeouts(run).len() < 2 * run.rule().nodes()) {
         return Vec::new();
     }
     // A write that gets its result was served while it waited, unless that took longer than the protocol's deadline.
-    explained.extend(served(writes, run).map(|(one, at)| {
+    explained.extend(served(writes, run, window).map(|(one, at)| {
         let is_late = run.patience() > Span(0) && at - one.operation.called > run.patience();
         (if is_late { Time(at.0 - 1) } else { one.operation.called }, at)
     }));
     explained.sort_by_cached_key(|(from, _)| from.0);
     let own: BTreeSet<_> = writes.iter().map(|one| one.operation.command.request).collect();
     let timeouts =
-        history.timeouts().iter().map(|one| (one.at, &history.operations()[one.operation as usize]));
+        window.timeouts(run).iter().map(|one| (one.at, &history.operations()[one.operation as usize]));
     let refused = writes.iter().filter(|one| is_stuck && one.succeeded().is_none());
     let mut failures: Vec<_> = timeouts.filter(|(_, write)| own.contains(&write.command.request)).collect();
     let is_persistent = |failures: &[(Time, &Operation)]| {
@@ -413,9 +419,10 @@ fn long_gaps(
     mut explained: Vec<(Time, Time)>,
     writes: &[&Request],
     run: &dyn Cluster,
+    window: &Window,
 ) -> Vec<(Time, (Time, Time))> {
     let end = run.computed();
-    explained.extend(served(writes, run).map(|(_, at)| (at, at)));
+    explained.extend(served(writes, run, window).map(|(_, at)| (at, at)));
     explained.sort_by_cached_key(|(from, _)| from.0);
     let (mut found, mut since) = (Vec::new(), Time(0));
     for (until, next) in explained.into_iter().chain([(end, end)]) {

@@ -1,5 +1,6 @@
 //! The outcome of each request of a run.
 
+use super::Window;
 use crate::check::guarantees::Staleness;
 use crate::model::{NodeSet, Op, Outcome, Time, TreeOp};
 use crate::sim::{Cluster, Detail, Kind, Operation};
@@ -65,34 +66,35 @@ impl Request {
     }
 }
 
-/// Returns the requests of a run. `lost` has the indices of the lost writes.
-pub(super) fn find(run: &dyn Cluster, lost: &[u32]) -> Vec<Request> {
-    let history = run.history();
-    let mut timeouts = vec![None; history.operations().len()];
-    history
-        .timeouts()
-        .iter()
-        .for_each(|timeout| _ = timeouts[timeout.operation as usize].get_or_insert(timeout.at));
-    let mut requests: Vec<Request> = history.operations().iter().zip(timeouts).map(request).collect();
-    let controllers =
-        run.write_paths().iter().fold(NodeSet::EMPTY, |all, change| all.or(change.path.controllers.0));
+/// Returns the requests in a window of a run. `lost` has the indices of the lost writes in the history.
+pub(super) fn find(run: &dyn Cluster, window: &Window, lost: &[u32]) -> Vec<Request> {
+    let (history, first) = (run.history(), window.first_request(run));
+    let (operations, own) =
+        (&history.operations()[first..], |index: u32| (index as usize).checked_sub(first));
+    let mut timeouts = vec![None; operations.len()];
+    for timeout in window.timeouts(run) {
+        own(timeout.operation).into_iter().for_each(|index| _ = timeouts[index].get_or_insert(timeout.at));
+    }
+    let mut requests: Vec<Request> = operations.iter().zip(timeouts).map(request).collect();
+    let controllers = window.paths(run).fold(NodeSet::EMPTY, |all, change| all.or(change.path.controllers.0));
     for request in requests.iter_mut().filter(|request| request.outcome == RequestOutcome::TimedOut) {
         request.is_undelivered =
             request.operation.returned.is_some_and(|(_, node, _)| controllers.contains(node));
     }
-    for (_, record) in run.trace().of_kind(Kind::Unheard) {
+    for index in window.records(run, &[Kind::Unheard], usize::MAX) {
+        let record = &run.trace().records()[index];
         if let Detail::LostRequest { command, .. } = record.detail()
-            && let Some(index) = history.place(command.request)
+            && let Some(index) = history.place(command.request).and_then(own)
         {
-            let request = &mut requests[index as usize];
+            let request = &mut requests[index];
             request.is_undelivered |= request.timed_out.is_some_and(|at| record.at() < at);
         }
     }
     if !requests.iter().all(Request::is_write) {
-        let reads = Staleness::of(history.operations(), run.computed());
+        let reads = Staleness::of(operations, run.computed());
         reads.iter().for_each(|read| requests[read.read as usize].is_stale = read.versions > 0);
     }
-    lost.iter().for_each(|index| requests[*index as usize].is_lost = true);
+    lost.iter().filter_map(|index| own(*index)).for_each(|index| requests[index].is_lost = true);
     requests
 }
 

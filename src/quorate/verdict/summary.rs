@@ -3,7 +3,7 @@
 use super::outages::{self, Outage};
 use super::requests::{self, Request};
 use super::tenures::{self, Tenure};
-use super::{Configuration, Connectivity, Finding, Impairment, Verdict, lost};
+use super::{Configuration, Connectivity, Finding, Impairment, Verdict, Window, lost};
 use crate::check::{Point, Service, Sometimes, shards, writes_end};
 use crate::model::late::{Functions, Late};
 use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Value, Witness};
@@ -99,41 +99,33 @@ impl RunSummary {
         Self::new(run, Service::Untested, None)
     }
 
-    /// Returns the summary of a run that is still growing. Lost writes are only looked for after a violation.
-    pub(crate) fn so_far(run: &dyn Cluster) -> Self {
-        Self::new(run, Service::Untested, run.violations().first().and_then(|_| lost::find(run)))
-    }
-
     /// Makes [`Self::finished`] work in a page that is split into parts.
     pub(crate) fn fill() {
         LATER.fill();
     }
 
     fn new(run: &dyn Cluster, service: Service, lost: Option<Vec<u32>>) -> Self {
-        let standings = run.standings();
+        let (standings, window) = (run.standings(), &Window::default());
         let points = standings.iter().filter(|standing| standing.kind == PropertyKind::Sometimes);
         let mut points: Vec<_> = points
             .map(|point| (point.word, if let Fate::True { at, .. } = point.fate { Some(at) } else { None }))
             .collect();
-        let lock_holders = tenures::lock_holders(run);
-        let requests = requests::find(run, lost.as_deref().unwrap_or_default());
+        let lock_holders = tenures::lock_holders(run, window);
+        let requests = requests::find(run, window, lost.as_deref().unwrap_or_default());
         let result = result(run, &points, &lock_holders, &requests);
         points.retain(|(point, _)| !Point::is_common(point));
-        let leaders = tenures::leaders(run);
-        let faults = run.plan().faults.iter().filter(|fault| fault.from <= run.computed());
+        let leaders = tenures::leaders(run, window);
         let verdict = verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty()));
         let is_stuck = verdict.findings.iter().any(|finding| finding.outcome() == super::Outcome::Stuck);
-        let outages = outages::find(run, &requests, !leaders.is_empty(), service, is_stuck);
+        let outages = outages::find(run, window, &requests, !leaders.is_empty(), service, is_stuck);
         let is_serving = service == Service::Serving && !is_stuck;
         let is_out = outages.iter().any(|outage| outage.end_event.is_none());
         Self {
             recovery_time: (is_serving && is_out).then(|| Service::recovery_time(run)).flatten(),
             survivors: (is_serving && !is_out).then(|| survivors(run, !leaders.is_empty())).flatten(),
-            in_doubt: tenures::in_doubt(run, &outages),
+            in_doubt: tenures::in_doubt(run, window, &outages),
             witness: run.violations().first().map(|violation| violation.witness.clone()),
-            impairments: faults
-                .map(|fault| Impairment::of(fault, run.plan().manner(fault), run.rule().nodes()))
-                .collect(),
+            impairments: Impairment::all(run),
             shards: shards(run),
             verdict,
             service,
@@ -241,12 +233,15 @@ fn result(
         (Some(_), Some(at)) => Some((RunResult::CommittedAndAborted, at)),
         (Some(at), None) => Some((RunResult::Committed, last_reply.unwrap_or(at))),
         (None, Some(at)) => Some((RunResult::Aborted, last_reply.unwrap_or(at))),
-        (None, None) => {
-            let at = writes_end(run)?;
-            let (_, command) = run.trace().of_kind(Kind::Decide).next()?.1.decides()?;
-            Some((RunResult::Chosen(command.op.value()?), at))
-        }
+        (None, None) => chosen(run),
     }
+}
+
+/// The value that is chosen first, if the protocol decides once.
+pub(super) fn chosen(run: &dyn Cluster) -> Option<(RunResult, Time)> {
+    let at = writes_end(run)?;
+    let (_, command) = run.trace().of_kind(Kind::Decide).next()?.1.decides()?;
+    Some((RunResult::Chosen(command.op.value()?), at))
 }
 
 /// The time from which all numbers stay within a hundredth of their common end; the end of the run if they have none.

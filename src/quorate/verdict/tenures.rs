@@ -1,6 +1,6 @@
 //! The periods in which nodes lead, hold a lock, or are in doubt.
 
-use super::Outage;
+use super::{Outage, Window};
 use crate::model::{NodeId, OutageCause, RoleWord, Time};
 use crate::sim::{Cluster, Detail, Kind};
 
@@ -22,16 +22,16 @@ pub struct Tenure {
 type Change = ((Time, u32), NodeId, Option<u32>);
 
 /// The periods in which a node has a role without which its protocol makes no progress.
-pub(super) fn leaders(run: &dyn Cluster) -> Vec<Tenure> {
+pub(super) fn leaders(run: &dyn Cluster, window: &Window) -> Vec<Tenure> {
     if !run.spec().roles.iter().any(RoleWord::is_office) {
         return Vec::new();
     }
-    in_role(run, &|role, leads| leads && role.is_office())
+    in_role(run, window, &|role, leads| leads && role.is_office())
 }
 
 /// The periods in which a participant is still in doubt when an outage ends that keeps it from its coordinator.
-pub(super) fn in_doubt(run: &dyn Cluster, outages: &[Outage]) -> Vec<Tenure> {
-    if outages.is_empty() || run.write_paths().iter().all(|change| change.path.coordinator.is_none()) {
+pub(super) fn in_doubt(run: &dyn Cluster, window: &Window, outages: &[Outage]) -> Vec<Tenure> {
+    if outages.is_empty() || window.paths(run).all(|change| change.path.coordinator.is_none()) {
         return Vec::new();
     }
     let periods = Vec::from_iter(outages.iter().flat_map(Outage::joined_periods));
@@ -41,27 +41,28 @@ pub(super) fn in_doubt(run: &dyn Cluster, outages: &[Outage]) -> Vec<Tenure> {
             || matches!(cause, OutageCause::WaitingForReplica(nodes) if nodes.contains(own.node));
         is_apart && own.from.0 < end && own.until.is_none_or(|(at, _)| at >= end)
     };
-    let all = in_role(run, &|role, _| role.id == "in-doubt").into_iter();
+    let all = in_role(run, window, &|role, _| role.id == "in-doubt").into_iter();
     all.filter(|own| periods.iter().any(|period| blocks(own, *period))).collect()
 }
 
 /// The periods in which a node has a role that passes a test, which also gets whether the node leads.
-fn in_role(run: &dyn Cluster, is_wanted: &dyn Fn(&RoleWord, bool) -> bool) -> Vec<Tenure> {
+fn in_role(run: &dyn Cluster, window: &Window, is_wanted: &dyn Fn(&RoleWord, bool) -> bool) -> Vec<Tenure> {
     let (trace, roles) = (run.trace(), run.spec().roles);
-    let changes = trace.of_kind(Kind::Role).filter_map(|(index, record)| {
+    let changes = window.records(run, &[Kind::Role], usize::MAX).into_iter().filter_map(|index| {
+        let record = &trace.records()[index];
         let Detail::Role { role, epoch, leads } = record.detail() else { return None };
         let has_role = roles.get(usize::from(role)).is_some_and(|role| is_wanted(role, leads));
         Some(((record.at(), trace.event_of(index)), record.node, has_role.then_some(epoch)))
     });
-    tenures(changes.collect(), run)
+    tenures(changes.collect(), run, window)
 }
 
 /// The periods in which a node holds a lock whose lease has not expired on its own clock.
-pub(super) fn lock_holders(run: &dyn Cluster) -> Vec<Tenure> {
+pub(super) fn lock_holders(run: &dyn Cluster, window: &Window) -> Vec<Tenure> {
     let (mut changes, mut expiries) = (Vec::new(), vec![None; run.rule().nodes()]);
     // A node that is paused or busy does not notice that its lease expires.
     let expired = |node: NodeId, at: Time| ((at, run.trace().events_until(at)), node, None);
-    for change in run.write_paths() {
+    for change in window.paths(run) {
         let lock = change.lock.filter(|(_, expiry)| *expiry > change.at);
         let expiry = std::mem::replace(&mut expiries[change.node.index()], lock.map(|(_, expiry)| expiry));
         changes.extend(expiry.filter(|at| *at < change.at).map(|at| expired(change.node, at)));
@@ -70,16 +71,19 @@ pub(super) fn lock_holders(run: &dyn Cluster) -> Vec<Tenure> {
     for (node, expiry) in NodeId::all(expiries.len()).zip(expiries) {
         changes.extend(expiry.filter(|at| *at < run.computed()).map(|at| expired(node, at)));
     }
-    tenures(changes, run)
+    tenures(changes, run, window)
 }
 
 /// Joins changes into periods. A crash ends a period, and another epoch begins a new one.
-fn tenures(mut changes: Vec<Change>, run: &dyn Cluster) -> Vec<Tenure> {
+fn tenures(mut changes: Vec<Change>, run: &dyn Cluster, window: &Window) -> Vec<Tenure> {
     let (trace, mut tenures) = (run.trace(), Vec::<Tenure>::new());
     if changes.iter().all(|(.., epoch)| epoch.is_none()) {
         return tenures;
     }
-    let crashes = trace.of_kind(Kind::Crash);
+    let crashes = window
+        .records(run, &[Kind::Crash], usize::MAX)
+        .into_iter()
+        .map(|index| (index, &trace.records()[index]));
     changes.extend(crashes.map(|(index, record)| ((record.at(), trace.event_of(index)), record.node, None)));
     changes.sort_by_cached_key(|((_, event), ..)| u64::from(*event));
     let mut open: Vec<Option<usize>> = vec![None; run.rule().nodes()];

@@ -76,7 +76,16 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
         let is_apart =
             |node: NodeId| sides.excluded.minus(session.frame().nodes[node.index()].unreachable).is_empty();
         require(sides.available.iter().all(is_apart), "the sides are not apart")?;
+        let reached = session.frame().nodes.iter().filter(|node| {
+            node.health == Health::Up && sides.available.iter().all(|own| !node.unreachable.contains(own))
+        });
+        let votes: u32 = reached.map(|node| u32::from(node.weight)).sum();
+        require(sides.votes.is_none_or(|(said, _)| said == votes), "the side has other votes")?;
     }
+    let is_in_doubt = |node: NodeId| {
+        run.spec().roles[usize::from(session.frame().nodes[node.index()].role)].id == "in-doubt"
+    };
+    require(facts.in_doubt.iter().all(is_in_doubt), "a node is not in doubt")?;
     match facts.state {
         State::Serving => {
             let last_fault = run.plan().faults.iter().map(|fault| fault.from).max();
@@ -105,7 +114,7 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
         State::Violated(index) => {
             require(run.violations()[index].at == now && !session.playback().playing, "it has not stopped")
         }
-        State::Unconfirmed => Ok(()),
+        State::Unconfirmed => require(fresh.next().is_none(), "a success is not reported"),
     }
 }
 
@@ -149,7 +158,7 @@ fn five_random_actions_leave_the_status_of_every_protocol_true_and_readable() {
                         watch(&mut session, 20 + random.below(1_400) as u64, &mut log)
                     });
                 }
-                println!("{log}");
+
                 failures
                     .extend(result.err().map(|why| format!("{log}at {}: {why}", session.frame().at.as_ms())));
             }

@@ -109,7 +109,7 @@ impl Snippet<'_> {
     }
 
     fn fragment(&self) -> String {
-        let live = if self.live_at.is_some() { "&live=1" } else { "" };
+        let live = crate::host::links::live_field(self.live_at.is_some());
         format!("{}{}{live}&open={}", self.link, of_moment(self.live_at), self.opening.name)
     }
 

@@ -99,11 +99,17 @@ impl Canvas<'_> {
 
     /// The row of a run's requests. Exceptions get marks first, and a request without room for a mark is a tick.
     pub(super) fn requests(&self, run: &RunSummary, is_original: bool, y: f64) -> Shape {
+        // A live run is always waiting for something, so that needs no note.
+        let is_live = self.host.read(quorate::session::Session::is_live);
         let (lang, radius) = (self.lang, RADIUS * self.lanes.scale);
         let mut all: Vec<(Look, &Request)> =
             run.requests.iter().map(|request| (self.look(request), request)).collect();
         all.sort_by_cached_key(|(look, _)| *look as u64);
-        let is_shown = |(_, request): &&(Look, &Request)| self.lanes.shows(request.operation.called.0 as f64);
+        let is_shown = |(_, request): &&(Look, &Request)| {
+            let called = request.operation.called;
+            self.lanes.shows(called.0 as f64)
+                || is_live && called < self.lanes.begin() && request.ended().is_none()
+        };
         let is_crowded = all.iter().filter(is_shown).count() as f64 * PITCH * radius > self.lanes.span();
         let (mut marked, mut shapes) = (Vec::<(f64, Look, &Request)>::new(), Vec::new());
         // A few requests all get a mark, which moves to the right if the one before is in its way.
@@ -162,7 +168,7 @@ impl Canvas<'_> {
             let notes = [note.get(lang), if look == Look::Lost { text!("lost") } else { note }.get(lang)];
             let note = self
                 .label("request-note", (x + radius, next - 2.0 * radius), y, &notes)
-                .filter(|_| look < Look::Succeeded && !is_crowded);
+                .filter(|_| look < if is_live { Look::Open } else { Look::Succeeded } && !is_crowded);
             let value = request
                 .operation
                 .command
@@ -174,7 +180,7 @@ impl Canvas<'_> {
             let mut label = Shape::words("request-value", (x, y - 0.5), letter);
             if label.text.chars().count() > 1 {
                 label =
-                    label.with("textLength", round(1.6 * radius)).with("lengthAdjust", "spacingAndGlyphs");
+                    label.with("textLength", round(1.4 * radius)).with("lengthAdjust", "spacingAndGlyphs");
             }
             let shapes = [look.outline((x, y), radius), label];
             titled(
@@ -184,7 +190,11 @@ impl Canvas<'_> {
             )
         }));
         let none = all.is_empty().then(|| said!(lang, "no requests"));
-        shapes.extend(none.clone().map(|none| Shape::words("row-note", (self.lanes.left + 5.0, y), none)));
+        shapes.extend(
+            none.clone()
+                .filter(|_| !is_live)
+                .map(|none| Shape::words("row-note", (self.lanes.left + 5.0, y), none)),
+        );
         let counts = alike().map(|group| format!("{} {}", group.len(), group[0].0.style().1.get(lang)));
         let items = none
             .into_iter()

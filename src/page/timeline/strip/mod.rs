@@ -23,7 +23,8 @@ use quorate::session::Session;
 use quorate::sim::FaultKind;
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
-use shapes::{BAND, frame_shape, paint_order, range_shape};
+use shapes::{BAND, fits, frame_shape, paint_order, range_shape};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -209,6 +210,21 @@ impl Band {
         order.into_iter().map(shape).collect()
     }
 
+    /// A key for the outcomes whose ranges are all too narrow for their words.
+    fn key(&self) -> Html {
+        let shown = || {
+            (0..self.ranges.len()).filter(|index| self.is_shown(*index) && self.parameter.fault().is_some())
+        };
+        let entry = |index: usize| (self.outcome(index)[0], self.labels(index).pop().unwrap_or_default());
+        let mut missing = BTreeSet::from_iter(shown().map(entry));
+        for index in shown().filter(|index| fits(&entry(*index).1, self.extent(*index), self.lanes.scale)) {
+            missing.remove(&entry(index));
+        }
+        let items =
+            missing.into_iter().map(|(tone, label)| html! { <i class={tone.to_owned()}>{ label }</i> });
+        html! { <div class="strip-key" aria-hidden="true">{ for items }</div> }
+    }
+
     /// The frame around the range of the present value.
     fn frame(&self, index: usize) -> Shape {
         frame_shape(self.is_shown(index).then(|| self.extent(index)), self.lanes.scale)
@@ -245,7 +261,9 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
         lanes,
         withheld: is_asked.then_some(here),
     });
-    let shapes = use_memo((Rc::clone(&band.ranges), lanes, lang, band.withheld), |_| elements(band.shapes()));
+    let shapes = use_memo((Rc::clone(&band.ranges), lanes, lang, band.withheld), |_| {
+        (elements(band.shapes()), band.key())
+    });
     let (class, title) =
         (classes!("strip", parameter.fault().map_or("boxed", |_| "timed")), words::STRIP_TITLE.get(lang));
     if found.is_err() || parameter.value(&band.scenario).is_none() {
@@ -330,13 +348,14 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
                 onpointerleave={move |_| hovered.set(None)}
             >
                 { element(row_label(if parameter.fault().is_some() { title } else { "" }, BAND * lanes.scale / 2.0, &lanes)) }
-                <g>{ (*shapes).clone() }</g>
+                <g>{ shapes.0.clone() }</g>
                 { element(band.frame(here)) }
             </svg>
             <div class="strip-legend">
                 { button(false, said!(lang, "Previous outcome"), "‹") }
                 { button(true, said!(lang, "Next outcome"), "›") }
                 <span>{ legend }</span>
+                { shapes.1.clone() }
             </div>
         </div>
     }

@@ -14,6 +14,11 @@ pub(crate) fn paint_order(tone: &str) -> u64 {
     TONES.iter().position(|known| *known == tone).unwrap_or(0) as u64
 }
 
+/// Whether a range has room for a text.
+pub(super) fn fits(text: &str, (left, right): (f64, f64), scale: f64) -> bool {
+    label_room(text, scale) - 10.0 <= right - left
+}
+
 /// A range between two positions, with the first of its `texts` that fits.
 pub(crate) fn range_shape(
     (left, right): (f64, f64),
@@ -22,8 +27,7 @@ pub(crate) fn range_shape(
     description: &str,
     scale: f64,
 ) -> Shape {
-    let text =
-        texts.into_iter().find(|text| label_room(text, scale) - 10.0 <= right - left).unwrap_or_default();
+    let text = texts.into_iter().find(|text| fits(text, (left, right), scale)).unwrap_or_default();
     let title = Shape { text: description.to_owned(), ..Shape::new("title", "") };
     let text = Shape::words("", (left.midpoint(right), BAND * scale / 2.0), text);
     Shape::group(format!("range {tone}"), vec![title, rectangle("", Some((left, right)), scale), text])

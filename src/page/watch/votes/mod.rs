@@ -13,7 +13,7 @@ use bar::Bar;
 use quorate::model::{NodeId, NodeSet, Text};
 use quorate::scenario::{Parameter, View};
 use quorate::session::Session;
-use quorate::view::{Count, weights_matter};
+use quorate::view::Count;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -51,7 +51,7 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
             count.quorums.push((lab.run().rule().identities(voters), hue));
         }
         let has_goal = session.goal().is_some() && session.may_edit("thresholds");
-        let has_weights = weights_matter(lab.run().spec(), lab.layout()) || lab.layout().has_numbers;
+        let has_weights = crate::stage::has_weights(lab);
         (Rc::clone(lab.scenario()), Rc::clone(session.origin()), count, has_goal, has_weights)
     });
     let known = use_memo((ByAddress(Rc::clone(&scenario)), lang), |_| {

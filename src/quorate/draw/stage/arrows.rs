@@ -230,7 +230,11 @@ impl Arrows {
         let every = frame.flights.len().div_ceil(DOTS_MAX).next_power_of_two();
         frame.flights.iter().filter_map(move |flight| {
             let ink = ink(spec, &flight.brief);
-            let is_dot = if ink == Ink::Grey { !sight.is_told || self.has_voters } else { self.is_crowded };
+            let is_dot = if ink == Ink::Grey {
+                !sight.is_told || sight.shows_heartbeats || self.has_voters
+            } else {
+                self.is_crowded
+            };
             // The same messages are left out in every frame.
             let number = flight.from.index() + flight.to.index() + flight.nth as usize;
             (is_dot && number.is_multiple_of(every) && !self.is_held_back(flight, frame.at)).then(|| {

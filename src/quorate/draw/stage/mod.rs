@@ -124,6 +124,9 @@ pub struct Sight<'a> {
     /// Whether a narrated scene shows each server's epoch and vote. By default it does if the story narrates votes.
     #[doc(hidden)]
     pub shows_voters: bool,
+    /// Whether a narrated scene shows heartbeats.
+    #[doc(hidden)]
+    pub shows_heartbeats: bool,
     /// The clocks in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step of that view whose past is pointed out.
@@ -195,6 +198,7 @@ impl<'a> Sight<'a> {
             has_logs_beside: false,
             is_figure: false,
             shows_overlap: false,
+            shows_heartbeats: false,
             shows_voters: layout.narrates_votes,
             clocks,
             step,

@@ -63,7 +63,7 @@ pub static EXERCISES: &[Exercise] = &[
     },
 ];
 
-/// A script for free play. Nothing in it is left to do.
+/// A script from which to write one's own protocol. Nothing in it is left to do.
 pub(crate) static EXAMPLE: Exercise = Exercise {
     id: "example",
     title: text!("Your own node"),

@@ -6,7 +6,7 @@ use crate::model::{NODES_MAX, Time};
 use crate::scenario::{Scenario, read};
 use crate::session::changes::Scope;
 use crate::session::fitting::changed;
-use crate::session::{Edit, Selection, Session};
+use crate::session::{Action, Edit, Selection, Session};
 use crate::sim::{Intervention, Kind, Sieve, Which};
 use std::rc::Rc;
 
@@ -18,11 +18,11 @@ pub enum LiveIntent {
     Open(Box<Scenario>, Option<Time>),
     /// Opens another protocol's sandbox. Where that makes sense, it keeps the weights, the faults and the moment.
     Protocol(&'static Entry),
-    /// Opens the sandbox with another number of nodes.
+    /// Changes the number of nodes. The sandbox starts afresh if it is untouched, or if its nodes have different jobs.
     Nodes(usize),
     /// Goes back to time zero, without faults and manual actions.
     StartAgain,
-    /// Opens the protocol's first story.
+    /// Plays the protocol's first story.
     Tour,
     /// Makes these edits as one live action.
     Act(Vec<Edit>),
@@ -36,8 +36,9 @@ impl Session {
         match intent {
             LiveIntent::Open(scenario, at) => self.open_as(scenario.into_live(), at, true),
             LiveIntent::Protocol(other) => {
-                let is_touched =
-                    self.scenario.weights != entry.sandbox.weights || !self.scenario.faults.is_empty();
+                let is_touched = self.scenario.weights != entry.sandbox.weights
+                    || !self.scenario.faults.is_empty()
+                    || self.is_edited();
                 let carried = self.scenario().carried_to(other).filter(|_| is_touched);
                 let at = carried.as_ref().filter(|carried| !carried.faults.is_empty()).map(|_| self.wanted());
                 self.open_as(Scenario::sandbox(other), None, true);
@@ -47,6 +48,9 @@ impl Session {
                     self.show(Rc::new(carried));
                 }
             }
+            LiveIntent::Nodes(count) if self.is_edited() && entry.sandbox.is_symmetric => {
+                self.edit(&Edit::Nodes(count), None)
+            }
             LiveIntent::Nodes(count) => {
                 self.open_as(Scenario::sandbox_of(entry, count.min(NODES_MAX)), None, true)
             }
@@ -54,6 +58,7 @@ impl Session {
             LiveIntent::Tour => {
                 if let Some(story) = entry.scenarios.first().and_then(|(id, _)| read(id)) {
                     self.open(story, None);
+                    self.when_computed(|session| _ = session.steer(Action::Replay));
                 }
             }
             // A message may have arrived already, and then its edit is a what-if.
@@ -81,11 +86,10 @@ impl Session {
             fresh.interventions.clear();
             fresh.beside.iter_mut().for_each(|beside| beside.interventions.clear());
         }
-        self.live.iter_mut().for_each(|live| live.baseline = None);
+        self.live.iter_mut().for_each(|live| (live.baseline, live.reached) = (None, Time(0)));
         if fresh != *self.scenario {
             self.remember();
-            let is_opened =
-                Scenario { duration: self.opened.duration, ..fresh.unsaid() } == self.opened.unsaid();
+            let is_opened = fresh.unsaid() == self.opened.unsaid();
             self.scenario = if is_opened { Rc::clone(&self.opened) } else { Rc::new(fresh) };
         }
         (self.playback.wanted, self.selection) = (Time(0), Selection::Nothing);
@@ -93,18 +97,23 @@ impl Session {
     }
 
     /// Completes an edit of a live session that has been accepted.
-    pub(in crate::session) fn live_edit(&mut self, scope: Scope, edited: Scenario) -> Scenario {
+    pub(in crate::session) fn live_edit(&mut self, scope: Scope, mut edited: Scenario) -> Scenario {
         let now = self.playback.wanted;
-        let Some(live) = self.live.as_mut().filter(|_| scope != Scope::Words) else { return edited };
+        let Some(live) = &mut self.live else { return edited };
+        // The time played is no part of the edit.
+        edited.duration = self.scenario.duration;
+        if scope == Scope::Words {
+            return edited;
+        }
         if scope != Scope::Now {
             if live.baseline.is_none() {
-                live.restart(&self.scenario, now);
-                live.baseline = Some(Rc::clone(&live.played));
+                live.reached = now;
+                live.baseline = Some(live.compared(&self.scenario));
             }
             self.suspend(true);
             return edited;
         }
-        live.baseline = None;
+        (live.baseline, live.reached) = (None, now);
         self.playback.playing |= std::mem::take(&mut live.is_suspended);
         let forgotten = changed(&edited, Some(self.focus), false, |scenario| {
             let (faults, actions) = (scenario.fault_entries(), scenario.interventions.clone());

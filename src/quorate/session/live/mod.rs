@@ -9,11 +9,11 @@ pub use edits::LiveIntent;
 
 use super::compute::FIRST_SLICES;
 use super::playback::passed;
-use super::{Lab, Selection, Session, Speed, parts};
+use super::{Lab, Selection, Session, Side, Speed, parts};
 use crate::model::{Notice, Span, Time};
 use crate::scenario::{DURATION_LEAST, DURATION_MAX, FAULTS_MAX, INTERVENTIONS_MAX, Scenario, TOLD_MAX};
 use crate::sim::{Moment, Progress};
-use crate::status::{Status, Tracker};
+use crate::status::{State, Status, Tracker};
 use crate::verdict::RunSummary;
 use std::rc::Rc;
 
@@ -24,10 +24,12 @@ const STEP_MAX: Span = Span::ms(5_000);
 /// The wall time for which a status stays at the normal speed, in ms. The run waits rather than outdate it earlier.
 const STATUS_MS: f64 = 1_500.0;
 /// The size at which a run stops growing, with a margin so that it never counts as large.
-const RECORDS_MAX: usize = TOLD_MAX / 10 * 9;
+pub(super) const RECORDS_MAX: usize = TOLD_MAX / 10 * 9;
 
 /// The state that only a live session has.
 pub(super) struct Live {
+    /// The moment at which it was opened.
+    opened_at: Time,
     /// The latest moment that was played.
     pub(super) reached: Time,
     /// The scenario with that duration.
@@ -46,6 +48,7 @@ pub(super) struct Live {
 impl Live {
     pub(super) fn new(scenario: &Rc<Scenario>, reached: Time) -> Self {
         Self {
+            opened_at: reached,
             reached,
             played: Rc::clone(scenario),
             baseline: None,
@@ -61,12 +64,25 @@ impl Live {
         self.baseline.is_none().then(|| horizon(self.reached))
     }
 
-    /// Takes over a scenario that is about to be computed again, and is shown at this time.
-    pub(super) fn restart(&mut self, scenario: &Scenario, at: Time) {
+    /// Prepares to compute a scenario again, to be shown at some time. Returns the scenario for the labs.
+    pub(super) fn restart(&mut self, scenario: &Scenario, at: Time) -> Rc<Scenario> {
+        self.tracker.invalidate();
         if self.baseline.is_none() {
-            self.reached = at;
+            self.reached = self.reached.max(at);
         }
-        self.played = Rc::new(Scenario { duration: self.duration(), ..scenario.clone() });
+        self.played = Rc::new(self.until_now(scenario));
+        if self.baseline.is_some() { self.compared(scenario) } else { Rc::clone(&self.played) }
+    }
+
+    fn until_now(&self, scenario: &Scenario) -> Scenario {
+        Scenario { duration: self.duration(), ..scenario.clone() }
+    }
+
+    /// A scenario as a what-if compares it. The result must not depend on repairs that the playhead has not reached.
+    fn compared(&self, scenario: &Scenario) -> Rc<Scenario> {
+        let mut compared = self.until_now(scenario);
+        compared.forget_repairs_after(self.reached);
+        Rc::new(compared)
     }
 
     fn duration(&self) -> Span {
@@ -98,6 +114,13 @@ impl Session {
     #[must_use]
     pub fn end(&self) -> Time {
         self.live.as_ref().map_or(Time(self.scenario.duration.0), |live| live.reached)
+    }
+
+    /// The moment that a reload restores. A live run that has only been watched starts where it did before.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn moment_to_restore(&self) -> Time {
+        self.live.as_ref().filter(|_| !self.is_edited()).map_or(self.wanted(), |live| live.opened_at)
     }
 
     /// What is true of a live run at the playhead, as of the last tick; `None` in the first download of the page.
@@ -149,24 +172,32 @@ impl Session {
 
     /// Plays or pauses at the user's request.
     pub(super) fn set_playing(&mut self, is_playing: bool) {
-        self.playback.playing = is_playing;
-        self.live.iter_mut().for_each(|live| live.is_suspended = false);
+        let was_playing = std::mem::replace(&mut self.playback.playing, is_playing);
+        if let Some(live) = &mut self.live {
+            live.is_suspended = false;
+            // There was time to read the status during the pause.
+            live.status_ms += if was_playing { 0.0 } else { STATUS_MS };
+        }
     }
 
     /// Gives the scenario that others see the duration that has been played.
     pub(super) fn update_duration(&mut self) {
-        let Some(live) = self.live.as_mut().filter(|live| live.played.duration != live.duration()) else {
+        let Some(live) = self
+            .live
+            .as_mut()
+            .filter(|live| live.baseline.is_none() && live.played.duration != live.duration())
+        else {
             return;
         };
-        live.restart(&self.scenario, live.reached);
+        live.played = Rc::new(live.until_now(&self.scenario));
         let (first, second) = parts(&live.played);
         self.labs_mut().zip([first].into_iter().chain(second)).for_each(|(lab, own)| lab.scenario = own);
     }
 
-    /// Ends a what-if, and makes the runs reach beyond a time if they can.
+    /// Makes the runs reach beyond a time if they can. Going beyond the compared runs ends a what-if.
     pub(super) fn grow_past(&mut self, at: Time) {
         let Some(live) = &mut self.live else { return };
-        if live.baseline.take().is_some() {
+        if live.baseline.take_if(|_| at >= live.reached).is_some() {
             self.recompute(true);
         }
         if self.can_grow()
@@ -179,7 +210,6 @@ impl Session {
     /// Grows the runs until there is an event to step to.
     pub(super) fn grow_to_event(&mut self, least: Notice) {
         let last = self.frame().at + STEP_MAX;
-        self.grow_past(self.frame().at);
         while self.is_live()
             && self.can_grow()
             && self.computing().is_none()
@@ -188,18 +218,25 @@ impl Session {
         {
             self.grow_past(self.limit());
         }
+        if self.is_live()
+            && self.limit() >= last
+            && self.focused().event_from(self.frame().event, true, least).is_none()
+        {
+            // Nothing happens any more, but a step still lets time pass.
+            self.go(Moment::Time(self.frame().at + GROWTH));
+        }
     }
 
     /// Lets wall time pass for a live run that is playing.
     pub(super) fn play_live(&mut self, wall_ms: f64) {
         let ratio = if let Speed::Ratio(ratio) = self.playback.speed { ratio } else { Speed::LIVE };
         self.update_status();
-        let is_computing = self.computing().is_some();
+        let is_stopped = self.computing().is_some() || !self.playback.playing;
         let Some(live) = &mut self.live else { return };
         live.status_ms += passed(wall_ms) * (ratio / Speed::LIVE).max(1.0);
         let unread = live.tracker.status().filter(|_| live.status_ms < STATUS_MS).map(|_| live.status_ms);
         live.is_waiting &= unread.is_some();
-        if live.is_waiting || is_computing {
+        if live.is_waiting || is_stopped {
             return;
         }
         let (from, wanted) = (self.frame().at, self.playback.advance(wall_ms, ratio));
@@ -212,25 +249,28 @@ impl Session {
         self.go(Moment::Time(violated.unwrap_or(wanted).min(self.limit())));
         if violated.is_some() || self.is_full() {
             self.playback.playing = false;
-            let own = self.run().violations().iter().position(|violation| Some(violation.at) == violated);
-            self.selection = own.map_or(self.selection, Selection::Violation);
-        } else if let (true, Some(status_ms)) = (self.update_status(), unread) {
+            if violated.is_some() && self.run().violations().iter().all(|own| Some(own.at) != violated) {
+                self.look(if self.focus == Side::First { Side::Second } else { Side::First });
+            }
+        } else if let (Some(status), Some(status_ms)) = (self.update_status(), unread) {
             self.go(Moment::Time(from));
             self.update_status();
-            self.live.iter_mut().for_each(|live| (live.status_ms, live.is_waiting) = (status_ms, true));
+            if let Some(live) = &mut self.live {
+                live.tracker.restore(status);
+                (live.status_ms, live.is_waiting) = (status_ms, true);
+            }
         }
     }
 
-    /// Brings the status up to date, and returns whether it has changed.
-    pub(super) fn update_status(&mut self) -> bool {
-        let Some(mut live) = self.live.take() else { return false };
-        let lab = self.focused();
-        let has_changed = lab.computing().is_none()
-            && live.tracker.update(&lab.scenario, lab.layout(), lab.run(), lab.frame());
-        if has_changed {
-            (live.status_ms, live.is_waiting) = (0.0, false);
+    /// Brings the status up to date, and returns the previous one if it has changed. A violation pauses the run.
+    pub(super) fn update_status(&mut self) -> Option<Status> {
+        let lab = self.second.as_ref().filter(|_| self.focus == Side::Second).unwrap_or(&self.first);
+        let live = self.live.as_mut().filter(|_| lab.computing().is_none())?;
+        let previous = live.tracker.update(&lab.scenario, lab.layout(), lab.run(), lab.frame())?;
+        (live.status_ms, live.is_waiting) = (0.0, false);
+        if let Some(State::Violated(index)) = live.tracker.status().map(|status| status.facts.state) {
+            (self.playback.playing, self.selection) = (false, Selection::Violation(index));
         }
-        self.live = Some(live);
-        has_changed
+        Some(previous)
     }
 }

@@ -7,11 +7,11 @@ use crate::model::{Lang, NodeSet, PhaseWord, Spec};
 use crate::sim::{Cluster, Frame, Health};
 
 /// Whether giving a node more votes can change a run. It cannot if replicas are promoted from outside, if every node must
-/// agree, or if the weights are initial values rather than votes.
+/// agree, if nobody is waited for, or if the weights are initial values rather than votes.
 #[must_use]
 pub fn weights_matter(spec: &Spec, layout: &Layout) -> bool {
     let needs_all = !spec.phases.is_empty() && spec.phases.iter().all(PhaseWord::is_unanimous);
-    !(needs_all || layout.promotes || layout.has_numbers)
+    !(needs_all || layout.promotes || layout.ignores_votes || layout.has_numbers)
 }
 
 /// Who has said yes, who is down, and who is cut off from whom.

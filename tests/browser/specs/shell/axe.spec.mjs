@@ -35,6 +35,13 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       }
     });
 
+    test("the sandbox", async ({ visitor }) => {
+      const page = await visitor({ ...look, reducedMotion: "reduce" });
+      await page.goto("./#live=1&t=600");
+      await traceOf(page);
+      await check(page, "as it opens");
+    });
+
     test("the inspector", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page, `./${CRASHED}`);

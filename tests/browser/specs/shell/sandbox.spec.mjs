@@ -61,10 +61,10 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await page.mouse.down();
     await page.mouse.move((s2[0] + s3[0]) / 2, (s2[1] + s3[1]) / 2, { steps: 4 });
     await page.mouse.up();
-    await expect(status(page)).toContainText("2 nodes (S1 and S2) carry on against 3");
+    await expect(status(page)).toContainText("2 nodes (S1 and S2) carry on against the other 3");
     await page.getByRole("combobox", { name: "Sandbox protocol" }).selectOption("Multi-Paxos");
     await expect(page).toHaveTitle(/^Multi-Paxos sandbox/);
-    await expect(status(page)).toContainText("2 nodes (S1 and S2) carry on against 3");
+    await expect(status(page)).toContainText("2 nodes (S1 and S2) carry on against the other 3");
   });
 }
 

@@ -54,7 +54,7 @@ async function farFromHalfWay(page) {
   await page.setViewportSize({ width: 1440, height: 1000 });
   await open(page, "./#scenario=raft/leader-crash");
   await press(page, "Next notable event");
-  await expect(node(page, "S1")).toHaveAccessibleName(/^S1, (3 votes, |term \d, )?candidate/);
+  await expect(node(page, "S1")).toHaveAccessibleName(/^S1, 3 votes, candidate/);
   await settled(page);
   const [[x, y], [u, v]] = [await middleOf(node(page, "S1")), await middleOf(node(page, "S2"))];
   const canvas = stage(page).locator("canvas");

@@ -1,0 +1,107 @@
+//! The summary of the last seconds of a live run. It has no recovery check, and only the facts that the status and the
+//! timeline need.
+
+use super::{Finding, Impairment, Outage, Request, RequestOutcome, RunSummary, Tenure, Verdict, Window};
+use super::{lost, outages, requests, summary, tenures};
+use crate::check::{Service, shards};
+use crate::model::{Span, Time};
+use crate::sim::Cluster;
+
+/// The least time before the playhead that is summarised. The window moves in steps of this length.
+const LOOKBACK: Span = Span::ms(4_000);
+
+/// The recent summary of one run.
+#[derive(Default)]
+pub(crate) struct Recent {
+    pub(crate) window: Window,
+    pub(crate) summary: RunSummary,
+    lost: Vec<u32>,
+}
+
+impl Recent {
+    /// Follows the growth of the run and the playhead. Returns whether the summary is a new one.
+    pub(crate) fn follow(&mut self, run: &dyn Cluster, playhead: Time) -> bool {
+        let from = Time((playhead.0 / LOOKBACK.0).saturating_sub(1) * LOOKBACK.0);
+        if (from, run.computed()) == (self.window.from, self.summary.end) {
+            return false;
+        }
+        let findings =
+            Vec::from_iter(run.violations().iter().map(|own| Finding::Broken(own.property, own.at)));
+        // Finding lost writes reads the whole run, so it is done rarely, and only after a violation.
+        if !findings.is_empty() && (findings != self.summary.verdict.findings || from != self.window.from) {
+            self.lost = lost::find(run).unwrap_or_default();
+        }
+        self.window.move_to(run, from);
+        let window = &self.window;
+        let (requests, leaders) = (requests::find(run, window, &self.lost), tenures::leaders(run, window));
+        let outages = outages::find(
+            run,
+            window,
+            &requests,
+            window.has_led || !leaders.is_empty(),
+            Service::Untested,
+            false,
+        );
+        self.summary = RunSummary {
+            verdict: Verdict { findings, ..Verdict::default() },
+            impairments: Impairment::all(run),
+            shards: shards(run),
+            lock_holders: tenures::lock_holders(run, window),
+            in_doubt: tenures::in_doubt(run, window, &outages),
+            result: summary::chosen(run),
+            end: run.computed(),
+            requests,
+            leaders,
+            outages,
+            ..RunSummary::default()
+        };
+        true
+    }
+}
+
+impl RunSummary {
+    /// The requests, leaders and outages from a time on, as they were known at `now`.
+    pub(crate) fn between(&self, from: Time, now: Time) -> Self {
+        let mut verdict = self.verdict.clone();
+        verdict.findings.retain(|finding| finding.at().is_some_and(|at| at <= now));
+        let request = |one: &Request| {
+            let mut one = Request { is_lost: one.is_lost && verdict.failure().is_some(), ..*one };
+            one.timed_out.take_if(|at| *at > now);
+            if one.operation.returned.take_if(|(at, ..)| *at > now).is_some() {
+                (one.outcome, one.is_stale, one.is_lost) = (RequestOutcome::Open, false, false);
+            }
+            one
+        };
+        let tenures = |all: &[Tenure]| {
+            let shown =
+                all.iter().filter(|own| own.from.0 <= now && own.until.is_none_or(|(at, _)| at >= from));
+            shown.map(|own| Tenure { until: own.until.filter(|(at, _)| *at <= now), ..*own }).collect()
+        };
+        let outage = |outage: &Outage| Outage {
+            shard: outage.shard,
+            phases: outage.phases.iter().copied().take_while(|phase| phase.from.0 <= now).collect(),
+            until: outage.until.min(now),
+            end_event: outage.end_event.filter(|_| outage.until <= now),
+        };
+        let sent = &self.requests[..self.requests.partition_point(|one| one.operation.called <= now)];
+        // The last earlier request may still be waiting.
+        let first = sent.partition_point(|one| one.operation.called < from).saturating_sub(1);
+        Self {
+            requests: sent[first..].iter().map(request).collect(),
+            outages: self
+                .outages
+                .iter()
+                .filter(|own| own.from() <= now && own.until >= from)
+                .map(outage)
+                .collect(),
+            leaders: tenures(&self.leaders),
+            lock_holders: tenures(&self.lock_holders),
+            in_doubt: tenures(&self.in_doubt),
+            shards: self.shards.clone(),
+            result: self.result.clone().filter(|(_, at)| *at <= now),
+            end: now,
+            verdict,
+            ..Self::default()
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! The recent part of a run, so that summarising a live run costs the same however long it has been playing.
+
+use crate::model::Time;
+use crate::sim::{Cluster, Detail, Kind, PathChange};
+
+/// The requests from before a window that still belong to it, because they may be waiting for a reply.
+const EARLIER_REQUESTS: usize = 8;
+
+/// The part of a run from some time on, with the earlier records and write paths that make up the state at that time. The
+/// default is the whole run.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Window {
+    pub(crate) from: Time,
+    /// Whether any node has led before it.
+    pub(crate) has_led: bool,
+    first_record: usize,
+    first_path: usize,
+    /// The indices of all earlier faults, and of each node's last role and crash.
+    records: Vec<usize>,
+    /// The index of each node's last write path.
+    paths: Vec<usize>,
+}
+
+impl Window {
+    /// Moves the start. Moving it forward only reads the records in between.
+    pub(crate) fn move_to(&mut self, run: &dyn Cluster, from: Time) {
+        if from < self.from {
+            *self = Self::default();
+        }
+        let (records, paths) = (run.trace().records(), run.write_paths());
+        let first_record = records.partition_point(|record| record.at() < from);
+        let first_path = paths.partition_point(|change| change.at < from);
+        for index in
+            run.trace().select(self.first_record..first_record, &[Kind::Fault, Kind::Role, Kind::Crash], &[])
+        {
+            let new = &records[index];
+            self.has_led |= matches!(new.detail(), Detail::Role { leads: true, .. });
+            self.records.retain(|old| {
+                new.kind == Kind::Fault || (records[*old].kind, records[*old].node) != (new.kind, new.node)
+            });
+            self.records.push(index);
+        }
+        for index in self.first_path..first_path {
+            self.paths.retain(|old| paths[*old].node != paths[index].node);
+            self.paths.push(index);
+        }
+        (self.from, self.first_record, self.first_path) = (from, first_record, first_path);
+    }
+
+    /// The indices of its records of some kinds, up to an index.
+    pub(super) fn records(&self, run: &dyn Cluster, kinds: &[Kind], end: usize) -> Vec<usize> {
+        let earlier =
+            self.records.iter().copied().filter(|index| kinds.contains(&run.trace().records()[*index].kind));
+        earlier.chain(run.trace().select(self.first_record..end.max(self.first_record), kinds, &[])).collect()
+    }
+
+    pub(super) fn paths<'a>(&self, run: &'a dyn Cluster) -> impl Iterator<Item = &'a PathChange> {
+        let all = run.write_paths();
+        self.paths.iter().map(|index| &all[*index]).chain(&all[self.first_path..])
+    }
+
+    /// The index of its first request in the history.
+    pub(super) fn first_request(&self, run: &dyn Cluster) -> usize {
+        run.history()
+            .operations()
+            .partition_point(|one| one.called < self.from)
+            .saturating_sub(EARLIER_REQUESTS)
+    }
+
+    pub(super) fn timeouts<'a>(&self, run: &'a dyn Cluster) -> &'a [crate::sim::Timeout] {
+        let all = run.history().timeouts();
+        &all[all.partition_point(|timeout| timeout.at < self.from)..]
+    }
+}
