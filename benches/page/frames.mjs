@@ -4,6 +4,7 @@ import { say, saySpread, slowed } from "./report.mjs";
 import { DRAGGED, FIFTEEN, SEVEN } from "./scenarios.mjs";
 import { answers, covered, framesOf, scripts, tasks } from "./trace.mjs";
 import { key, open, traced, visit } from "./visit.mjs";
+import { linkTo } from "../../tests/browser/support/steps.mjs";
 
 async function play(title, address, { times, seconds }, keys = ["-", " "]) {
   const { page } = await visit(times);
@@ -29,8 +30,11 @@ export async function playing(options) {
 
 /** A frame of the sandbox must cost as much near its size limit as at the start. */
 export async function sandbox(options) {
-  for (const seconds of [5, 200]) {
-    await play(`the sandbox at ${seconds} s`, new URL(`#live=1&t=${seconds * 1e3}`, SEVEN).href, options, []);
+  const cutOff = { version: 1, protocol: "raft", clients: [{ think: 100 }], faults: [{ partition: [["S1"]], from: 500 }] };
+  for (const [name, fragment] of [["the sandbox", "#"], ["S1 cut off", `${linkTo(cutOff)}&`]]) {
+    for (const seconds of [7, 199]) {
+      await play(`${name} at ${seconds} s`, new URL(`${fragment}live=1&t=${seconds * 1e3}`, SEVEN).href, options, []);
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 //! Does long work in slices, between frames.
 
-use super::Host;
+use super::{ByAddress, Host};
 use crate::platform::dom;
 use quorate::model::Time;
 use quorate::scenario::{Census, Claim};
@@ -66,8 +66,13 @@ where
     T: 'static,
     B: FnOnce(&Session) -> Option<Work<T>> + 'static,
 {
-    let key = (host.read(complete), key);
-    let result = use_state(|| None::<((Option<u64>, K), Rc<T>)>);
+    // While a live run grows, the last result stays until the next one is there.
+    let growing = host.read(|session| {
+        let is_growing = session.is_live() && session.playback().playing;
+        is_growing.then(|| ByAddress(Rc::clone(session.focused().scenario())))
+    });
+    let key = (host.read(complete), (growing, key));
+    let result = use_state(|| None);
     let (host, told) = (host.clone(), result.setter());
     use_effect_with(key.clone(), move |key| {
         let (key, wanted) = (key.clone(), Rc::new(()));
@@ -87,5 +92,8 @@ where
         }
         move || drop(wanted)
     });
-    result.as_ref().filter(|(known, _)| *known == key).map(|(_, found)| Rc::clone(found))
+    result
+        .as_ref()
+        .filter(|(known, _)| known.1 == key.1 && (known.0 == key.0 || key.1.0.is_some()))
+        .map(|(_, found)| Rc::clone(found))
 }

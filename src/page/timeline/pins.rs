@@ -68,7 +68,12 @@ fn Pins(props: &PinsProps) -> Html {
     });
     // While a pin is dragged its run is computed again, and the last result stands in.
     let known = use_mut_ref(|| None);
-    if let Some(run) = use_sliced(host, ByAddress(Rc::clone(&scenario)), hits) {
+    // Searching a live run again whenever it grows is only worth it for the pins of messages.
+    let has_messages = scenario.interventions.iter().any(|action| action.message().is_some());
+    let begin = move |session: &quorate::session::Session| {
+        if has_messages || !session.is_live() { hits(session) } else { None }
+    };
+    if let Some(run) = use_sliced(host, ByAddress(Rc::clone(&scenario)), begin) {
         *known.borrow_mut() = Some(run);
     }
     let known = known.borrow();

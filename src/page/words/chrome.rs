@@ -141,6 +141,7 @@ super::words! {
     EMBED_WHOLE: "Open in Quorate";
     EMBED_FIXED: "This cannot be changed in the embedded view. Open the scenario in Quorate to change it.";
     EMBED_COMPUTING: "The run is still being computed. Try again after the `ready` event.";
+    EMBED_NOT_YET: "A live run is only searched as far as it has been played, and this claim is not satisfied there: {claim}";
     EMBED_NEVER: "This claim is never satisfied in the rest of the run: {claim}";
     VIEW: "View";
     VIEW_SPLIT: "Both";

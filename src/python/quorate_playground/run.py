@@ -14,7 +14,9 @@ from .command import QuorateError, quorate
 #: The attributes of `<quorate-run>` that say how a run is shown.
 OPTIONS = ("at", "controls", "edits", "hide", "label", "lang", "live", "load", "open", "since", "theme", "vary")
 #: An attribute after a fence. A bare value may be a list, which ends before the next name.
-OPTION = re.compile(r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,(?!live\b)[^\s,{}=]+(?![^\s,{}]))*))""")
+OPTION = re.compile(
+    r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,(?!live(?![\w-]))[^\s,{}=]+(?![^\s,{}]))*))"""
+)
 #: The attribute `live` after a fence, without a value.
 BARE_LIVE = re.compile(r"(?<![^\s,{])(?:data-)?live(?![^\s,}])")
 #: The scenario of a live run that names none.

@@ -95,14 +95,14 @@ impl Scenario {
     }
 
     /// The scenario without the story and the claims, which are about a run that ends.
-    pub(crate) fn into_live(mut self) -> Self {
-        // A link extends the duration to its moment, which must not cost a sandbox its short name.
-        if self.id.ends_with(SUFFIX) {
-            self.duration = Self::plain(self.entry, 0).duration;
+    pub(crate) fn into_live(self) -> Self {
+        let mut live = Self { title: self.title.clone(), start: self.start, cluster: None, ..self.unsaid() }
+            .named_after(&self);
+        // A link extends the duration to its moment, which must not count as an edit or cost a sandbox its short name.
+        if live.id.is_empty() || live.id.ends_with(SUFFIX) {
+            live.duration = Self::plain(self.entry, 0).duration;
         }
-
-        Self { title: self.title.clone(), start: self.start, cluster: None, ..self.unsaid() }
-            .named_after(&self)
+        live
     }
 
     /// A run that is computed up to a time, and can be [extended](Cluster::extend).
@@ -113,17 +113,12 @@ impl Scenario {
         run
     }
 
-    /// Removes the repairs after a time.
-    pub(crate) fn forget_repairs_after(&mut self, now: Time) {
-        for planned in &mut self.faults {
-            planned.fault.until.take_if(|until| *until > now);
-        }
-    }
-
     /// Removes the faults, repairs and manual actions after a time.
     pub(crate) fn forget_after(&mut self, now: Time) {
         self.edit_faults(|faults| faults.retain(|entry| entry.fault.from <= now));
-        self.forget_repairs_after(now);
+        for planned in &mut self.faults {
+            planned.fault.until.take_if(|until| *until > now);
+        }
         self.interventions.retain_mut(|action| {
             if let Intervention::Hold { until, .. } = action {
                 until.take_if(|until| *until > now);

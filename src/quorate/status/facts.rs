@@ -25,7 +25,8 @@ impl Now<'_> {
         let needs_leader =
             roles.iter().any(|role| role.is_office()) && (has_led || !self.scenario.has_script());
         let connectivity = Connectivity::within(self.run, self.window, needs_leader, at);
-        let (shard, outage) = self.outage().or_else(|| self.unrefuted_lack(&connectivity)).unzip();
+        let outage = self.outage().filter(|(_, phase)| needs_leader || phase.cause != OutageCause::NoLeader);
+        let (shard, outage) = outage.or_else(|| self.unrefuted_lack(&connectivity)).unzip();
         let writers: NodeSet = connectivity.writers().iter().map(|(node, _)| *node).collect();
         let state =
             self.result().unwrap_or_else(|| match outage.map(|phase| phase.cause.without_elections()) {
@@ -150,7 +151,10 @@ impl Now<'_> {
             return Some(if levels.is_empty() { State::Outage(OutageCause::NoServer) } else { state });
         }
         let Some((RunResult::Chosen(value), chosen)) = self.summary.result else { return None };
-        (chosen <= at).then_some(State::Chosen(value))
+        // The first entry of a script's log looks like a single decision.
+        let is_last =
+            !self.scenario.has_script() || self.scenario.clients.iter().all(|client| client.limit == Some(1));
+        (is_last && chosen <= at).then_some(State::Chosen(value))
     }
 
     /// The time of the last fault, change of leader or end of an outage.

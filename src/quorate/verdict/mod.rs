@@ -5,7 +5,6 @@ crate::model::translations!(crate::verdict);
 
 mod configuration;
 mod connectivity;
-
 mod impairments;
 mod lost;
 mod outages;

@@ -19,13 +19,18 @@ pub(super) fn card(props: &GalleryProps, entry: &'static Entry) -> Html {
     }
 }
 
-/// The shelf for a query that consists only of words for the sandbox and the name of a protocol, either of which may be missing.
+/// The shelf for an empty query, or for one that has a word for the sandbox and at most the name of a protocol besides.
 pub(super) fn shelf(props: &GalleryProps, query: &str) -> Option<Html> {
     let is_keyword = |word: &&str| {
         let mut keywords = Lang::ALL.iter().flat_map(|lang| words::SANDBOX_KEYWORDS.get(*lang).split(' '));
         keywords.any(|keyword| keyword == *word || word.len() > 3 && keyword.starts_with(word))
     };
-    let name = Vec::from_iter(query.split_whitespace().filter(|word| !is_keyword(word))).join(" ");
+    if !query.is_empty() && !query.split_whitespace().any(|word| is_keyword(&word)) {
+        return None;
+    }
+    let name =
+        Vec::from_iter(query.split_whitespace().filter(|word| !is_keyword(word) && *word != "cluster"))
+            .join(" ");
     let current = props.panel.host.read(|session| session.scenario().entry);
     let entry = match name.is_empty() {
         true => PROTOCOLS.iter().find(|entry| *entry == current).or(PROTOCOLS.first()),

@@ -12,6 +12,7 @@ use crate::words::{self, say};
 use quorate::model::late::{Functions, Late};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::session::{Action, Intent, LiveIntent, Session};
+use std::rc::Rc;
 
 impl Functions for Hosted {
     const TABLE: &'static Self = &Self {
@@ -71,17 +72,13 @@ fn change(host: &Host, session: &mut Session, mut intent: Intent) {
     ) {
         host.handled().parameter.take();
     }
-    let begins = matches!(
-        intent,
-        Intent::Live(
-            LiveIntent::Open(..) | LiveIntent::Protocol(_) | LiveIntent::Nodes(_) | LiveIntent::StartAgain
-        )
-    );
+    let opened = matches!(intent, Intent::Live(_)).then(|| Rc::clone(session.opened()));
+    let restarts = matches!(intent, Intent::Live(LiveIntent::StartAgain));
     let performed = match rest() {
         Some(rest) => (rest.perform)(host, session, intent),
         None => session.perform_built_in(intent),
     };
-    if begins {
+    if restarts || opened.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened())) {
         crate::shell::opening::play_if_live(session);
     }
     let Err(refusal) = performed else { return };

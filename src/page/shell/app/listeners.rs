@@ -25,8 +25,12 @@ pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
     if host.is_embedded() {
         // The frame reports when it leaves the viewport and returns.
         for (name, begins) in [("suspend", true), ("resume", false)] {
-            let host = host.clone();
-            list.push(Listener::new(&window, name, move |_| host.suspend(begins)));
+            let (host, link) = (host.clone(), ctx.link().clone());
+            list.push(Listener::new(&window, name, move |_| {
+                host.suspend(begins);
+                // Out of view there are no animation frames, but the surrounding page must still hear of the pause.
+                link.send_message(Msg::Frame(dom::now_ms()));
+            }));
         }
         return list;
     }

@@ -309,11 +309,13 @@ fn on_wish(app: &mut App, wish: Wish) {
             set_writes(app, false);
         }
         Wish::Stage => {
+            app.host.suspend(false);
             (app.shown, app.sheet) = (None, Sheet::Stage);
             set_writes(app, false);
             app.see(Mode::Workbench);
         }
         Wish::Watch => {
+            app.host.suspend(false);
             app.shown = None;
             set_writes(app, false);
             app.see(Mode::Watch);

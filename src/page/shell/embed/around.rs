@@ -500,7 +500,8 @@ async fn next(host: &Host, claim: &Value) -> Result<Time, String> {
     }
     let claim = Claim::from_json(&claim.to_string(), &scenario).map_err(|refusal| refusal.sentence(lang))?;
     let never = || {
-        say(words::EMBED_NEVER, lang, &[("claim", claim.text_at(scenario.spec(), &scenario.sites).get(lang))])
+        let text = if host.read(Session::is_live) { words::EMBED_NOT_YET } else { words::EMBED_NEVER };
+        say(text, lang, &[("claim", claim.text_at(scenario.spec(), &scenario.sites).get(lang))])
     };
     next_true(host, claim, Session::first).await.ok_or_else(computing)?.ok_or_else(never)
 }

@@ -86,7 +86,9 @@ impl Session {
             fresh.interventions.clear();
             fresh.beside.iter_mut().for_each(|beside| beside.interventions.clear());
         }
-        self.live.iter_mut().for_each(|live| (live.baseline, live.reached) = (None, Time(0)));
+        self.live
+            .iter_mut()
+            .for_each(|live| (live.baseline, live.reached, live.opened_at) = (None, Time(0), Time(0)));
         if fresh != *self.scenario {
             self.remember();
             let is_opened = fresh.unsaid() == self.opened.unsaid();
