@@ -117,7 +117,7 @@ fn growing_is_neither_an_edit_nor_an_undo_step() {
     session.apply(Action::Pause);
     settle(&mut session);
     assert_eq!((session.is_edited(), session.can_undo_redo()), (false, (false, false)));
-    assert_eq!(session.scenario().duration.0, session.frame().at.0);
+    assert_eq!(session.scenario().duration.0, (session.frame().at + Span::ms(2_000)).0);
     assert_eq!(to_link(session.revision(), None), "#scenario=raft/sandbox");
     assert!(session.run().memo().is_none(), "the recovery check needs a finished run");
     let paused = session.frame().at;
@@ -304,6 +304,18 @@ fn mysql_needs_a_promotion() {
     act(&mut session, Edit::Timeout(node, timer));
     play(&mut session, 1_500);
     assert_eq!((leader(&session), status(&session).facts.state), (node, State::Serving));
+    act(&mut session, Edit::Recover(NodeId(0)));
+    play(&mut session, 500);
+    assert!(text(&session).contains("can diverge"), "{}", text(&session));
+    for _ in 0..2 {
+        let Suggestion::Follow(other, timer) = status(&session).suggestion else {
+            panic!("{}", text(&session))
+        };
+        act(&mut session, Edit::Timeout(other, timer));
+        play(&mut session, 500);
+    }
+    assert_eq!(status(&session).facts.leaders, NodeSet::only(node));
+    assert!(matches!(status(&session).suggestion, Suggestion::Split(_)));
 }
 
 #[test]

@@ -27,7 +27,9 @@ impl Next {
             Self::Try(Suggestion::Crash(node)) => act(vec![Edit::Crash(node?)]),
             Self::Try(Suggestion::Restart(node) | Suggestion::Resume(node)) => act(vec![Edit::Recover(node)]),
             Self::Try(Suggestion::Split(side)) => act(session.splitting(side)),
-            Self::Try(Suggestion::Promote(node, timer)) => act(vec![Edit::Timeout(node, timer)]),
+            Self::Try(Suggestion::Promote(node, timer) | Suggestion::Follow(node, timer)) => {
+                act(vec![Edit::Timeout(node, timer)])
+            }
             Self::Try(Suggestion::Heal) => act(session.repairing_network()),
             Self::Try(Suggestion::Propose(node)) => act(vec![Edit::Write(node, Key(0), None)]),
             Self::Try(Suggestion::AddVote(node)) => {
@@ -56,6 +58,11 @@ fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
         Suggestion::Promote(node, _) => {
             ("by_hand", Some(node), [text!("There is no automatic failover."), text!("Promote {node}")])
         }
+        Suggestion::Follow(node, _) => (
+            "by_hand",
+            Some(node),
+            [text!("{node} does not replicate from the new leader."), text!("Repoint {node}")],
+        ),
         Suggestion::Heal => ("faults", None, [NONE, text!("Heal the network")]),
         Suggestion::Propose(_) => ("by_hand", None, [NONE, text!("Propose another value")]),
         Suggestion::AddVote(node) => (

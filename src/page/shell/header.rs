@@ -44,6 +44,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
             host.refresh();
         }
     };
+    let is_live = host.read(Session::is_live);
     let is_open = mode == Mode::Workbench;
     let (name, other) = match mode {
         Mode::Watch => (words::DETAILS, Mode::Workbench),
@@ -67,7 +68,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
         <header class="top">
             <div class="top-title"><h1>{ words::APP.get(lang) }</h1>{ subject }</div>
             <div class="top-status">{ status }</div>
-            if !host.read(Session::is_live) {
+            if !is_live {
                 <button class="btn quiet" type="button" onclick={to_sandbox}>{ words::SANDBOX.get(lang) }</button>
             }
             <button class="btn quiet" type="button" onclick={host.shows(Shown::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
@@ -76,7 +77,8 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
                 <button class="btn quiet" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
             }
             <button class="btn quiet" type="button" aria-expanded={(mode != Mode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
-            <LangButton {lang} on_lang={&props.on_lang} />
+            // Elsewhere the way to the sandbox needs its room, and the language is among the tools.
+            if is_live { <LangButton {lang} on_lang={&props.on_lang} /> }
             <button class="btn" type="button" onclick={host.shows(shown)}>{ share.get(lang) }</button>
         </header>
     }

@@ -96,9 +96,11 @@ impl Session {
         self.update_duration();
         // An edit of words does not change the run, so messages keep their numbers.
         let named = if scope == Scope::Words { None } else { self.with_names() };
-        let before = named.map_or_else(|| Rc::clone(self.scenario()), Rc::new);
+        let before = named.as_ref().unwrap_or(&self.scenario);
+        let until_now = self.live.as_ref().map(|live| live.until_now(before));
+        let before = until_now.as_ref().unwrap_or(before);
         let now = Now { at: self.present(), flights: &self.frame().flights };
-        let Some(mut scenario) = make(&before, &now) else { return false };
+        let Some(mut scenario) = make(before, &now) else { return false };
         if scope == Scope::Now {
             // The playhead moves on so that the effect is visible.
             self.playback.wanted = now.at;
@@ -174,7 +176,7 @@ impl Session {
         if first.is_none() && second.is_none() {
             return None;
         }
-        let mut scenario = Scenario::clone(self.scenario());
+        let mut scenario = (*self.scenario).clone();
         if let Some(first) = first {
             scenario.interventions = first.interventions;
         }

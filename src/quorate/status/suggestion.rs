@@ -2,7 +2,7 @@
 
 use super::{Facts, Now, State};
 use crate::catalogue::Problem;
-use crate::model::{NodeId, NodeSet, OutageCause, PROMOTE};
+use crate::model::{FOLLOW, NodeId, NodeSet, PROMOTE};
 use crate::verdict::ImpairmentKind;
 use crate::view::weights_matter;
 
@@ -17,6 +17,8 @@ pub enum Suggestion {
     Resume(NodeId),
     /// Promote a replica, with the code of the timer that stands for that command.
     Promote(NodeId, u8),
+    /// Point a server at the latest primary, in the same way.
+    Follow(NodeId, u8),
     /// Cut these nodes off.
     Split(NodeSet),
     /// End all faults of the network.
@@ -59,7 +61,7 @@ impl Now<'_> {
             return self.next_proposer().map_or(Suggestion::StartAgain, Suggestion::Propose);
         }
         if let Some(repair) =
-            self.promotion(facts).or_else(|| facts.faults.iter().rev().find_map(|fault| repair(*fault)))
+            self.manual_failover(facts).or_else(|| facts.faults.iter().rev().find_map(|fault| repair(*fault)))
         {
             return repair;
         }
@@ -87,20 +89,21 @@ impl Now<'_> {
         }
     }
 
-    /// The replica with the longest log, if there is no leader and only an operator can appoint one.
-    fn promotion(&self, facts: &Facts) -> Option<Suggestion> {
-        let is_manual = self.layout.promotes
-            && self.frame.nodes.iter().all(|node| self.run.inspect(node.id).log.is_some());
-        let timer = self
-            .run
-            .spec()
-            .timer(PROMOTE)
-            .filter(|_| is_manual && facts.state == State::Outage(OutageCause::NoLeader))?;
-        let replicas = self.running(|node| !node.leads);
-        Some(Suggestion::Promote(
-            replicas.iter().max_by_key(|node| self.frame.nodes[node.index()].last)?,
-            timer,
-        ))
+    /// The next step of a failover, if only an operator can make it: promote the longest log, and then repoint the others.
+    fn manual_failover(&self, facts: &Facts) -> Option<Suggestion> {
+        let (nodes, spec) = (&self.frame.nodes, self.run.spec());
+        if !self.layout.promotes || nodes.iter().any(|node| self.run.inspect(node.id).log.is_none()) {
+            return None;
+        }
+        let Some(primary) =
+            facts.leaders.iter().map(|node| &nodes[node.index()]).max_by_key(|node| node.epoch)
+        else {
+            let longest =
+                self.running(|node| !node.leads).iter().max_by_key(|node| nodes[node.index()].last)?;
+            return Some(Suggestion::Promote(longest, spec.timer(PROMOTE)?));
+        };
+        let behind = self.running(|node| node.epoch < primary.epoch).minus(primary.unreachable);
+        Some(Suggestion::Follow(behind.iter().next()?, spec.timer(FOLLOW)?))
     }
 
     /// The running proposers take turns. If any nodes have no votes, only those propose.

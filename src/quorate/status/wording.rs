@@ -138,6 +138,15 @@ impl Now<'_> {
         let clause = match facts.state {
             State::Violated(index) => return view::of_violation(&self.run.violations()[index], lang).text,
             State::Starting => said!(lang, "there is no leader yet"),
+            State::Unconfirmed | State::Serving
+                if facts.leaders.len() > 1 && self.scenario.entry.about.solves.contains(&Problem::Backup) =>
+            {
+                said!(
+                    lang,
+                    "{nodes} lead at the same time, so their data can diverge",
+                    nodes = listed_with_and(facts.leaders, lang)
+                )
+            }
             State::Unconfirmed => leads.clone().unwrap_or(waiting),
             State::Serving => after_leader(text!("{leads}, and {clause}"), succeed),
             State::Failing if facts.is_misdirected => {

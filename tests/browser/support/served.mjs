@@ -35,7 +35,6 @@ export async function playServed(page, program, options) {
     await expect(page.locator("[data-trace]")).toBeVisible();
     const sentence = page.getByRole("heading", { level: 2 }).first();
     await expect(sentence).toContainText("Servers can crash");
-    await page.getByRole("button", { name: /^Play · / }).click();
     await expect(sentence).not.toContainText("Servers can crash");
     await leave();
   } finally {

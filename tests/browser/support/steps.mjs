@@ -207,3 +207,6 @@ export function overflows(page) {
     return found;
   });
 }
+
+/** Switches to the other language. */
+export const switchLanguage = (page) => tool(page, /^(语言：|Language:)/);

@@ -122,6 +122,7 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
 fn watch(session: &mut Session, ms: u64, log: &mut String) -> Result<(), &'static str> {
     let until = session.frame().at + Span::ms(ms);
     let (mut shown, mut since, mut wall_ms) = (String::new(), Time(0), f64::MAX);
+    let mut state = None;
     while session.frame().at < until {
         if text(session) != shown {
             *log += &format!("{:>6.0} {}\n", session.frame().at.as_ms(), text(session));
@@ -130,6 +131,9 @@ fn watch(session: &mut Session, ms: u64, log: &mut String) -> Result<(), &'stati
             }
             wall_ms = if shown.is_empty() || !session.playback().playing { f64::MAX } else { 0.0 };
             (shown, since) = (text(session), session.frame().at);
+        }
+        if state.replace(status(session).facts.state) != Some(status(session).facts.state) {
+            since = session.frame().at;
         }
         check(session, since)?;
         session.apply(Action::Play);

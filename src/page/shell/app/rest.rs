@@ -32,9 +32,9 @@ use crate::survive::{self, Survive};
 use crate::timeline::Timeline;
 use crate::watch::{Code, Votes};
 use crate::words::{self, say};
+use quorate::model::Lang;
 use quorate::model::late::{Functions, Late};
-use quorate::model::{Lang, Span};
-use quorate::scenario::{DURATION_LEAST, Refusal, Scenario, is_live_link};
+use quorate::scenario::{Refusal, Scenario, is_live_link};
 use quorate::session::{Action, Intent, LiveIntent, Session};
 use quorate::survive::from_address;
 use std::pin::Pin;
@@ -262,17 +262,11 @@ fn show(app: &mut App, shown: Shown) {
 fn write(app: &mut App, begins: bool) {
     app.led = None;
     // A lesson is about a run that ends.
-    if let Some(open) = app.host.read(|session| {
-        (begins && session.is_live()).then(|| {
-            let played = Scenario {
-                id: String::new(),
-                duration: Span(session.end().0).max(DURATION_LEAST),
-                ..Scenario::clone(session.scenario())
-            };
-            Action::Open(Box::new(played), Some(session.wanted()))
-        })
-    }) {
-        app.host.act(open);
+    if begins && app.host.read(Session::is_live) {
+        app.host.suspend(true);
+        let (played, at) = app.host.read(|session| (Scenario::clone(session.scenario()), session.wanted()));
+        app.host.act(Action::Open(Box::new(Scenario { id: String::new(), ..played }), Some(at)));
+        app.host.notify(words::NO_LONGER_LIVE.get(app.host.lang()));
     }
     set_writes(app, begins);
     if begins {

@@ -215,9 +215,11 @@ impl Band {
         let shown = || {
             (0..self.ranges.len()).filter(|index| self.is_shown(*index) && self.parameter.fault().is_some())
         };
-        let entry = |index: usize| (self.outcome(index)[0], self.labels(index).pop().unwrap_or_default());
+        let entry = |index: usize| (self.outcome(index)[0], self.labels(index).swap_remove(0));
         let mut missing = BTreeSet::from_iter(shown().map(entry));
-        for index in shown().filter(|index| fits(&entry(*index).1, self.extent(*index), self.lanes.scale)) {
+        for index in shown().filter(|index| {
+            self.labels(*index).iter().any(|label| fits(label, self.extent(*index), self.lanes.scale))
+        }) {
             missing.remove(&entry(index));
         }
         let items =

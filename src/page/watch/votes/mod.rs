@@ -28,7 +28,7 @@ pub(super) fn are_shown(host: &Host, session: &Session) -> bool {
 pub(super) fn title(session: &Session) -> Text {
     let (scenario, layout) = (session.focused().scenario(), session.focused().layout());
     match (scenario.quorums.is_none(), scenario.thresholds.is_empty()) {
-        _ if layout.promotes => words::SETTINGS_TITLE,
+        _ if layout.promotes || layout.ignores_votes => words::SETTINGS_TITLE,
         (false, _) => words::QUORUMS,
         (true, true) if layout.has_numbers => words::NUMBERS,
         (true, true) => words::WEIGHTS_ONLY,

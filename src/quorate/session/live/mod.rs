@@ -1,7 +1,7 @@
 //! A live session, whose runs grow with the playhead and have no end.
 //!
 //! Growing changes neither the session's own scenario nor its undo list. Tools and exports need a duration, so they get a
-//! copy that ends at the latest moment played. That copy is updated whenever the run stops or is edited.
+//! copy that ends a little after the latest moment played. That copy is updated whenever the run stops or is edited.
 
 mod edits;
 
@@ -19,6 +19,8 @@ use std::rc::Rc;
 
 /// The amount by which a run grows at once. It is summarised once for each such step.
 const GROWTH: Span = Span::ms(20);
+/// The time after the latest moment played that tools and exports include, so that they see the effect of the last action.
+const AFTERMATH: Span = Span::ms(2_000);
 /// The longest time in which **Step** looks for the next event.
 const STEP_MAX: Span = Span::ms(5_000);
 /// The wall time for which a status stays at the normal speed, in ms. The run waits rather than outdate it earlier.
@@ -32,7 +34,7 @@ pub(super) struct Live {
     opened_at: Time,
     /// The latest moment that was played.
     pub(super) reached: Time,
-    /// The scenario with that duration.
+    /// The scenario for tools and exports.
     pub(super) played: Rc<Scenario>,
     /// During a what-if, the scenario before it. Both runs then end at `reached`, so that they can be compared.
     pub(super) baseline: Option<Rc<Scenario>>,
@@ -70,11 +72,16 @@ impl Live {
         if self.baseline.is_none() {
             self.reached = self.reached.max(at);
         }
-        self.played = Rc::new(self.until_now(scenario));
-        if self.baseline.is_some() { self.compared(scenario) } else { Rc::clone(&self.played) }
+        self.set_played(scenario);
+        if self.baseline.is_some() { self.compared(scenario) } else { Rc::new(self.until_now(scenario)) }
     }
 
-    fn until_now(&self, scenario: &Scenario) -> Scenario {
+    fn set_played(&mut self, scenario: &Scenario) {
+        let duration = Span((self.reached + AFTERMATH).0).min(DURATION_MAX);
+        self.played = Rc::new(Scenario { duration, ..scenario.clone() });
+    }
+
+    pub(super) fn until_now(&self, scenario: &Scenario) -> Scenario {
         Scenario { duration: self.duration(), ..scenario.clone() }
     }
 
@@ -184,17 +191,17 @@ impl Session {
         }
     }
 
-    /// Gives the scenario that others see the duration that has been played.
+    /// Brings the durations of the labs and of [`Self::scenario`] up to date.
     pub(super) fn update_duration(&mut self) {
         let Some(live) = self
             .live
             .as_mut()
-            .filter(|live| live.baseline.is_none() && live.played.duration != live.duration())
+            .filter(|live| live.baseline.is_none() && self.first.scenario.duration != live.duration())
         else {
             return;
         };
-        live.played = Rc::new(live.until_now(&self.scenario));
-        let (first, second) = parts(&live.played);
+        live.set_played(&self.scenario);
+        let (first, second) = parts(&Rc::new(live.until_now(&self.scenario)));
         self.labs_mut().zip([first].into_iter().chain(second)).for_each(|(lab, own)| lab.scenario = own);
     }
 
@@ -270,11 +277,15 @@ impl Session {
     pub(super) fn update_status(&mut self) -> Option<Status> {
         let lab = self.second.as_ref().filter(|_| self.focus == Side::Second).unwrap_or(&self.first);
         let live = self.live.as_mut().filter(|_| lab.computing().is_none())?;
-        let previous = live.tracker.update(&lab.scenario, lab.layout(), lab.run(), lab.frame())?;
+        let had_status = live.tracker.status().is_some();
+        let previous = live.tracker.update(&lab.scenario, lab.layout(), lab.run(), lab.frame());
+        if had_status && previous.is_none() {
+            return None;
+        }
         (live.status_ms, live.is_waiting) = (0.0, false);
         if let Some(State::Violated(index)) = live.tracker.status().map(|status| status.facts.state) {
             (self.playback.playing, self.selection) = (false, Selection::Violation(index));
         }
-        Some(previous)
+        previous
     }
 }

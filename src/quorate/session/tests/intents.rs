@@ -31,6 +31,7 @@ fn samples() -> Vec<Intent> {
         Intent::MoveIntervention { place: 0, hand, by: 10_000, is_step: false, gesture: 1 },
         Intent::Set { parameter: Parameter::Start(0), value: 250_000, gesture: None },
         Intent::Unpin,
+        Intent::Live(LiveIntent::Act(vec![Edit::Crash(NodeId(1))])),
     ]
 }
 
@@ -47,7 +48,7 @@ enum Restricted {
 /// A new intent needs an arm here, and one of the [`samples`].
 const fn restricted(intent: &Intent) -> Restricted {
     match intent {
-        Intent::Act(_) | Intent::StopCleanly(_) | Intent::Fail(..) | Intent::Set { .. } => {
+        Intent::Act(_) | Intent::Live(_) | Intent::StopCleanly(_) | Intent::Fail(..) | Intent::Set { .. } => {
             Restricted::Needs("faults")
         }
         // It needs an earlier edit, so `tests/scenario/what_changed.rs` has its cases.

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { inspector, linkTo, open, press, seek, tab, timeOf } from "../../support/steps.mjs";
+import { inspector, linkTo, open, press, seek, switchLanguage, tab, timeOf } from "../../support/steps.mjs";
 
 /** The card of a property. */
 const property = (page, name) => inspector(page).getByRole("listitem").filter({ has: page.getByText(name, { exact: true }) });
@@ -65,7 +65,7 @@ test("points that the run reaches are told of and gone to", { tag: "@full" }, as
 
 test("the checks are told in Chinese too", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=vote/blocked");
-  await page.getByRole("banner").getByRole("button", { name: /Switch|切换|中文|language/i }).first().click();
+  await switchLanguage(page);
   await page.getByRole("tab", { name: "检查", exact: true }).click();
   await expect(property(page, "不会长久存疑")).toContainText(/将于 [\d.\s]+ ms 判为停滞/);
 });

@@ -12,8 +12,7 @@ test("the first story shows five servers, one sentence and one thing to do", asy
   await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(5);
   // The picture, the votes and the timeline are three things, whatever is in them.
   await page.addStyleTag({ content: ".pic-field, .votes, .glance svg, .strip { display: none !important; }" });
-  const press = page.locator("button, a[href], [role=button], [role=slider], summary, input, select").filter({ hasNotText: /^Sandbox$/ });
-  await expect(page.getByRole("button", { name: "Sandbox" })).toBeVisible();
+  const press = page.locator("button, a[href], [role=button], [role=slider], summary, input, select");
   const seen = await press.evaluateAll((all) => all.filter((one) => one.checkVisibility({ opacityProperty: true })).length);
   expect(seen, "things to press around the picture").toBeLessThanOrEqual(7);
   const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));

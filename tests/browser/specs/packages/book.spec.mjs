@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { inflateSync } from "node:zlib";
 import { expect, test } from "../../support/page.mjs";
 import { DIST } from "../../support/server.mjs";
-import { open, traceOf } from "../../support/steps.mjs";
+import { open, switchLanguage, traceOf } from "../../support/steps.mjs";
 
 test("a run in a lesson follows the language and the colours of the book", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
@@ -46,12 +46,12 @@ test("the page links to the book only where there is one", { tag: "@full" }, asy
   await open(page);
   await page.getByRole("button", { name: "Tools" }).click();
   await expect(page.getByRole("link", { name: "Book" })).toHaveAttribute("href", "book/");
-  await page.locator("header > .lang").click();
+  await switchLanguage(page);
   await page.getByRole("button", { name: "工具" }).click();
   await expect(page.getByRole("link", { name: "手册" })).toHaveAttribute("href", "book/zh/");
 
   await page.evaluate(() => delete document.body.dataset.book);
-  await page.locator("header > .lang").click();
+  await switchLanguage(page);
   await expect(page.locator('a[href^="book/"]')).toHaveCount(0);
   for (const file of ["offline.js", "quorate.html"]) {
     expect(/data-book|"book\//.test(readFileSync(join(DIST, file), "utf8")), file).toBe(false);

@@ -1,6 +1,6 @@
 import { constants, deflateRawSync } from "node:zlib";
 import { expect, test } from "../../support/page.mjs";
-import { alert, gallery, linkTo, open, press, setup, tool, traceOf, unfoldWeights } from "../../support/steps.mjs";
+import { alert, gallery, linkTo, open, press, setup, switchLanguage, tool, traceOf, unfoldWeights } from "../../support/steps.mjs";
 
 const NODES = 101;
 const long = (letters) => ({ en: "W".repeat(letters), zh: "宽".repeat(letters) });
@@ -43,9 +43,9 @@ async function expectAnswers(page) {
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);
   const chinese = page.locator("html[lang=zh-Hans]");
-  await page.getByRole("button", { name: /^语言：/ }).click();
+  await switchLanguage(page);
   await expect(chinese).toBeVisible();
-  await page.getByRole("button", { name: /^Language:/ }).click();
+  await switchLanguage(page);
   await expect(chinese).toHaveCount(0);
 }
 

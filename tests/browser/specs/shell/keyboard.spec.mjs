@@ -170,6 +170,8 @@ test("the gallery finds what is typed, and unfolds a protocol, by keys", { tag: 
   await page.keyboard.press("Tab");
   await expect(dialog.getByRole("button", { name: "Play Zab" })).toBeFocused();
   await page.keyboard.press("Tab");
+  await expect(dialog.getByRole("button", { name: /^Zab sandbox/ })).toBeFocused();
+  await page.keyboard.press("Tab");
   await expect(dialog.getByRole("button", { name: /^A leader crash with proposals/ }).last()).toBeFocused();
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { alert, caption, dialogOf, open, press, tab, traceOf } from "../../support/steps.mjs";
+import { alert, caption, dialogOf, open, press, switchLanguage, tab, traceOf } from "../../support/steps.mjs";
 
 /** English that stands in the page or is said by it, without names that are the same in every language. */
 function english(page) {
@@ -38,7 +38,7 @@ test("the button translates the page, and the browser remembers", async ({ quora
   const trace = await traceOf(page);
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await expect(page.getByRole("button", { name: "Scenarios" })).toBeVisible();
-  await page.getByRole("button", { name: /^语言：/ }).click();
+  await switchLanguage(page);
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
   await expect(page.getByRole("button", { name: "Scenarios" })).toHaveCount(0);
   await expect(page.getByRole("button", { name: "场景" })).toBeVisible();
@@ -48,7 +48,7 @@ test("the button translates the page, and the browser remembers", async ({ quora
 
   await page.reload();
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
-  await page.getByRole("button", { name: /^Language:/ }).click();
+  await switchLanguage(page);
   await expect(page.getByRole("button", { name: "Scenarios" })).toBeVisible();
   await expect(page).toHaveTitle(/^The leader crashes/);
 });

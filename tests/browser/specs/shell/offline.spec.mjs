@@ -100,7 +100,7 @@ test("the one file opens from a disk: the minute is told, the workbench works", 
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
   await page.goto(file);
   await page.getByRole("button", { name: "Take the tour" }).click();
-  await page.getByRole("button", { name: /^Play · / }).click();
+  await expect(page.getByRole("heading", { level: 2 })).toHaveText(/^Servers can crash/);
   await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Servers can crash/);
   await page.getByRole("button", { name: "Details" }).click();
   await explore(page);

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, alert, expectTrace, gallery, open, playhead, seek, settled, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
+import { addressWith, alert, expectTrace, gallery, open, playhead, seek, settled, switchLanguage, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
 
 /**
  * Types a weight, and waits until the address holds it.
@@ -114,7 +114,7 @@ test("a browser that keeps nothing is no obstacle", { tag: "@full" }, async ({ p
   const before = await open(page);
   await weigh(page, "S5", 6);
   await traceAfter(page, before);
-  await page.getByRole("button", { name: /^语言：/ }).click();
+  await switchLanguage(page);
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
   await expect(alert(page)).toBeEmpty();
 });

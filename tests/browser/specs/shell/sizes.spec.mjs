@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { addFault, dialogOf, inspector, open, overflows, playhead, votesOf } from "../../support/steps.mjs";
+import { addFault, dialogOf, inspector, open, overflows, playhead, switchLanguage, votesOf } from "../../support/steps.mjs";
 
 for (const [locale, views, places] of [
   ["en-GB", "Views", ["Setup", "Faults", "Logs", "Why", "Diagram"]],
@@ -102,8 +102,8 @@ test("what can be done to a fault at the end stays in the window in either langu
   await open(page, "./#scenario=raft/first-election");
   await playhead(page).press("End");
   await addFault(page, "Slow link");
-  for (const [language, remove] of [["语言", "删除"], ["Language", "Remove"]]) {
-    await page.getByRole("button", { name: new RegExp(`^${language}[：:]`) }).click();
+  for (const remove of ["删除", "Remove"]) {
+    await switchLanguage(page);
     await expect(page.getByRole("button", { name: remove, exact: true })).toBeInViewport({ ratio: 1 });
     expect(await overflows(page), remove).toEqual([]);
   }
