@@ -66,7 +66,7 @@ test("the details keep the moment and the sentence, draw the logs once, and are 
 test("where weights do not decide, the setting that does stands with the votes", async ({ page }) => {
   await page.goto("./#scenario=primary-backup/split-brain");
   const before = await traceOf(page);
-  await page.getByRole("region", { name: "Votes" }).getByRole("switch", { name: "Wait for backups" }).check();
+  await page.getByRole("region", { name: "Settings" }).getByRole("switch", { name: "Wait for backups" }).check();
   const waiting = await traceAfter(page, before);
   await page.goto(`./${linkTo({ version: 1, protocol: "abd", nodes: 9, quorums: { grid: { rows: 3, columns: 3 } } })}&open=watch`);
   await traceAfter(page, waiting);
