@@ -52,6 +52,8 @@ fn open(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
         // The `cancel` of a dismissed file chooser bubbles up to here.
         Listener::new(&dialog, event, move |event| {
             if event.target() == itself {
+                // Rendering may be deferred. If the browser closed the dialog first, reopening it meanwhile would change nothing.
+                event.prevent_default();
                 on_close.emit(());
             }
         })
