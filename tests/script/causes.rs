@@ -12,12 +12,12 @@ fn solution(id: &str) -> String {
     exercise.solution(Lang::En).script().expect("a script").to_owned()
 }
 
-fn mutant(id: &str, old: &str, new: &str) -> String {
+pub(super) fn mutant(id: &str, old: &str, new: &str) -> String {
     assert!(solution(id).contains(old), "{old}");
     solution(id).replace(old, new)
 }
 
-fn scenario(source: &str, fields: Value) -> Scenario {
+pub(super) fn scenario(source: &str, fields: Value) -> Scenario {
     let mut document = json!({
         "version": 1, "protocol": "script", "script": source, "nodes": 3, "clients": [], "network": {"delay": 10},
     });
@@ -28,14 +28,14 @@ fn scenario(source: &str, fields: Value) -> Scenario {
 }
 
 /// The narration, with one line for each stop.
-fn narration(scenario: &Scenario, lang: Lang) -> String {
+pub(super) fn narration(scenario: &Scenario, lang: Lang) -> String {
     let run = finished(scenario);
     let tale = Tale::of(scenario, &[], false, &*run);
     let captions = tale.stops().iter().map(|stop| stop.caption(scenario, &*run, lang));
     Vec::from_iter(captions.map(|caption| format!("{} {}", caption.text, caption.small))).join("\n")
 }
 
-fn code(source: &str, line: Option<u32>) -> &str {
+pub(super) fn code(source: &str, line: Option<u32>) -> &str {
     line.and_then(|line| source.lines().nth(line as usize - 1)).unwrap_or_default()
 }
 
@@ -129,7 +129,7 @@ fn a_missed_deadline_names_the_step_that_prevents_progress() {
     }
 }
 
-fn failure_of(source: &str) -> Failure {
+pub(super) fn failure_of(source: &str) -> Failure {
     let mut test = Test::sample(&Scenario::of_script(source).expect("a script"), 0, 0);
     while test.advance() {}
     test.report().failure.expect("a failure")

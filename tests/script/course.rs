@@ -322,6 +322,49 @@ fn a_second_vote_is_found_in_a_node_that_polls() {
 }
 
 #[test]
+fn a_candidate_must_follow_the_leader_of_its_term() {
+    let solution = exercise("election").solution(Lang::En);
+    for design in [&[][..], &["polls"], &["counts ticks"]] {
+        assert_eq!(sampled(&variant(&solution, design), 0, 0), None, "{design:?}");
+        assert_caught(&solution, design, "stays a candidate", "remains a candidate after it hears from");
+    }
+}
+
+#[test]
+fn the_winner_of_a_contested_election_must_not_be_deposed() {
+    let solution = exercise("election").solution(Lang::En);
+    assert_caught(&solution, &[], "follows only its choice", "starts an election only");
+    assert_caught(&solution, &[], "yields to a late rival", "steps down in term");
+    assert_caught(&solution, &[], "yields to a late refusal", "steps down in term");
+    assert_caught(&solution, &[], "stands again when refused", "without waiting for a timeout");
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn correct_elections_pass_in_every_design_on_many_seeds() {
+    let solution = exercise("election").solution(Lang::En);
+    let designs = ["polls", "counts ticks", "pre-vote"].map(|design| variant(&solution, &[design]));
+    let styles = [
+        ["150, 300", "150, 600"],
+        ["150, 300", "300, 500"],
+        ["150, 300", "200 + 180 * node.nodes.indexOf(node.me)"],
+        ["from;\n      follow(node);", "from;"],
+        ["\"election\");\n  heartbeat(node);", "\"election\"); node.setTimer(\"heartbeat\", 50);"],
+        [
+            "if (isCurrent && body.granted)",
+            "if (isCurrent && !body.granted) follow(node); else if (isCurrent)",
+        ],
+    ];
+    for (place, right) in
+        designs.into_iter().chain(styles.map(|style| changed(&solution, &[style]))).enumerate()
+    {
+        for seed in 0..30 {
+            assert_eq!(sampled(&right, seed, 0), None, "design {place}, seed {seed}");
+        }
+    }
+}
+
+#[test]
 fn a_large_backlog_excuses_a_limit_but_not_an_exception() {
     let with = |code: &str| {
         let new = format!("if (log.length - prev > 100) {code}; const entries =");

@@ -3,6 +3,7 @@
 mod causes;
 mod course;
 mod disk;
+mod misled;
 mod node;
 mod sandbox;
 mod together;

@@ -107,7 +107,8 @@ impl Property for LogMatching {
         Some(Box::new(Witness {
             text: text!(
                 "{one} and {other} both have an entry from term {term} at index {index}, but their logs \
-                 differ at index {at}, where {one} has “{mine}” and {other} has “{theirs}”."
+                 differ at index {at}, where {one} has “{mine}” from term {my_term} and {other} has \
+                 “{theirs}” from term {their_term}."
             ),
             args: vec![
                 ("one", Arg::from(step.node)),
@@ -117,6 +118,8 @@ impl Property for LogMatching {
                 ("at", Arg::from(at)),
                 ("mine", held(log)),
                 ("theirs", held(theirs)),
+                ("my_term", log.term(at).unwrap_or(term).into()),
+                ("their_term", theirs.term(at).unwrap_or(term).into()),
             ],
             nodes: [step.node, other].into_iter().collect::<NodeSet>(),
             cells: vec![(step.node, at), (other, at)],

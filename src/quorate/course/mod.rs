@@ -27,7 +27,7 @@ pub use crate::scenario::exercises::{EXERCISES, Exercise, exercise_of};
 pub use account::account;
 #[cfg(feature = "cli")]
 pub(crate) use ahead::parallel_test;
-pub use report::{Check, Failure, TestReport};
+pub use report::{Check, Failure, TestReport, is_failure};
 pub use test::Test;
 
 use crate::model::Lang;

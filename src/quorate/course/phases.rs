@@ -4,8 +4,8 @@
 //! happened. The scenario is then extended by the next phases and run again from the start. The result is an ordinary
 //! scenario with fixed times, which can be saved and minimised.
 
-use crate::model::{NodeId, Time};
-use crate::sim::{Cluster, Record};
+use crate::model::{NodeId, NodeSet, Time};
+use crate::sim::{Cluster, Detail, Kind, Record};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -35,6 +35,8 @@ pub(super) struct Phase {
 enum Event {
     Candidate,
     Leader,
+    /// Every node has heard from the leader of the highest term, so no election can be under way.
+    Settled,
     Decision,
     /// A leader advances its commit index to an entry of an earlier term.
     OldCommit,
@@ -49,6 +51,7 @@ impl Event {
                 record.role().is_some_and(|role| run.spec().roles[usize::from(role)].id == "candidate")
             }
             Self::Leader => record.leads(),
+            Self::Settled => record.kind == Kind::Arrive && is_settled(run, place),
             Self::Decision => record.decides().is_some(),
             Self::OldCommit => record.decides().is_some_and(|(slot, _)| {
                 records.get(place + 1).and_then(Record::decides).is_none()
@@ -58,6 +61,26 @@ impl Event {
             }),
         }
     }
+}
+
+/// Whether the sender of the message that arrives in a record leads in the highest term, and has now reached all nodes.
+fn is_settled(run: &dyn Cluster, place: usize) -> bool {
+    let (trace, records) = (run.trace(), &run.trace().records()[..=place]);
+    let (leader, mut highest, mut elected) = (records[place].peer, 0, None);
+    for (index, record) in trace.of_kind(Kind::Role).take_while(|(index, _)| *index < place) {
+        let Detail::Role { epoch, leads, .. } = record.detail() else { continue };
+        highest = highest.max(epoch);
+        if record.node == leader {
+            elected = leads.then_some((index, epoch));
+        }
+    }
+    let Some((since, _)) = elected.filter(|(_, term)| *term == highest) else { return false };
+    let arrivals = records[since..].iter().filter(|it| {
+        it.kind == Kind::Arrive
+            && it.peer == leader
+            && it.sent().is_some_and(|sent| records[sent].at() >= records[since].at())
+    });
+    arrivals.map(|it| it.node).chain([leader]).collect::<NodeSet>().len() == run.rule().nodes()
 }
 
 /// A schedule, as far as it is known.

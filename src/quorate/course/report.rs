@@ -139,6 +139,15 @@ fn failed(name: &Words) -> Words {
     words!("Test failed: “{name}”", name = *name)
 }
 
+/// Whether a scenario is the document of a [`Failure`]. Its title says so, also in a file or a link.
+#[doc(hidden)]
+#[must_use]
+pub fn is_failure(scenario: &Scenario) -> bool {
+    scenario.script().is_some()
+        && scenario.story.is_empty()
+        && scenario.title.en.starts_with(failed(&Words::default()).en.trim_end_matches('”'))
+}
+
 /// A failed run with a title and a text. It gets no story: the narrator's sentences stay true when the code is changed.
 fn told(scenario: &Scenario, title: &Words, sentence: &Words, at: Time) -> Scenario {
     let title = short(title, TITLE_MAX);

@@ -42,6 +42,8 @@ struct Written {
 #[serde(default)]
 struct Schedule {
     inherited: bool,
+    /// Whether a check needs its manual timeouts to take effect, even in a script that reads the clock.
+    forces_timeouts: bool,
     ends_with: Option<Ending>,
     phases: Vec<Phase>,
     /// The schedule is run once with each of these numbers as its clients' `limit`.
@@ -123,10 +125,12 @@ impl Suite {
         let Some(name) = named_in(source) else { return Ok(Self::free(scenario)) };
         let Written { checks, directed, around, schedules, .. } =
             Written::named(name).ok_or_else(|| unknown(name))?;
-        let requirement = |Schedule { fields, phases, ends_with, .. }| {
+        let requirement = |Schedule { fields, phases, ends_with, forces_timeouts, .. }| {
             let phases = Phases::new(fields, phases);
-            let plain = Requirement::from(read(phases.document(), scenario)?);
-            Ok::<_, Words>(Requirement { ends_with, phases: Some(phases), ..plain })
+            let (scenario, has_jumps) =
+                (read(phases.document(), scenario)?, forces_timeouts && reads_clock(source));
+            let plain = Requirement::from(if has_jumps { with_jumps(scenario) } else { scenario });
+            Ok::<_, Words>(Requirement { ends_with, phases: Some(phases), has_jumps, ..plain })
         };
         let mut suite = Self {
             checks: checks.into_iter().map(requirement).collect::<Result<_, _>>()?,

@@ -2,6 +2,7 @@
 
 use super::finding::{Finding, entry, ms, short};
 use super::history::History;
+use super::misstatements;
 use crate::model::{Arg, Command, Index, Literals, Log, NodeSet, Op, Outcome, RequestId, Value};
 use crate::scenario::{Words, words};
 use crate::script::replay::{Input, Probe, Reply, Step};
@@ -160,7 +161,14 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
                 .find(|it| history.question(it).is_some_and(|(_, own)| own.after.term < term))?;
             history.invalid_response(late, late)
         };
-        Finding::new(step, fact, rule).detail(history.invalid_response(arrival, step).or_else(old_term))
+        let suspect = std::iter::once(step)
+            .chain(history.earlier(step))
+            .take_while(|it| it.after.leads)
+            .filter(|it| history.sender(it).is_some_and(|peer| !nodes.contains(peer.node)))
+            .find_map(|it| misstatements::confirmation(history, it));
+        let finding =
+            Finding::new(step, fact, rule).detail(history.invalid_response(arrival, step).or_else(old_term));
+        return Some(finding.line(reply.line).unless_misled(history, suspect));
     } else if !has_own_commit(step) && history.before(arrival).any(|it| it.after.commit > step.after.commit) {
         let fact =
             words!("{node} serves a read before it has committed an entry of its term {term}.", node, term);

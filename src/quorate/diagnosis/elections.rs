@@ -2,6 +2,7 @@
 
 use super::finding::{Finding, log_ends, ms, short};
 use super::history::History;
+use super::misstatements;
 use crate::model::{NodeId, Text};
 use crate::scenario::words;
 use crate::script::replay::{Probe, Step};
@@ -138,7 +139,9 @@ pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Fi
     } else {
         return None;
     };
-    Some(finding.line(vote.line).decisive(wins(history, candidate)))
+    let suspect = misstatements::request(history, step, true).filter(|_| term >= own);
+    let finding = finding.detail(history.trigger(step)).line(vote.line);
+    Some(finding.decisive(wins(history, candidate)).unless_misled(history, suspect))
 }
 
 pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
@@ -191,6 +194,10 @@ pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Opt
     Some(
         Finding::new(step, fact, rule)
             .detail(history.invalid_response(campaign, step).or(counted))
-            .probe(Probe::Quorum),
+            .probe(Probe::Quorum)
+            .unless_misled(
+                history,
+                history.between(campaign, step).find_map(|it| misstatements::sender(history, it)),
+            ),
     )
 }

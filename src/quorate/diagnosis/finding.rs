@@ -14,13 +14,27 @@ pub(super) struct Finding<'a> {
     pub rule: Text,
     pub line: Option<u32>,
     pub probe: Option<Probe>,
+    /// A message, and the name of its false field.
+    pub field: Option<(&'a Sent, String)>,
     /// Whether the step contributes to the violation. The same mistake may have been harmless earlier.
     pub is_decisive: bool,
+    /// Whether a message has been found that may have misled the node.
+    pub is_traced: bool,
 }
 
 impl<'a> Finding<'a> {
     pub const fn new(step: &'a Step, fact: Words, rule: Text) -> Self {
-        Self { step, fact, details: Vec::new(), rule, line: None, probe: None, is_decisive: true }
+        Self {
+            step,
+            fact,
+            details: Vec::new(),
+            rule,
+            line: None,
+            probe: None,
+            field: None,
+            is_decisive: true,
+            is_traced: false,
+        }
     }
 
     pub fn detail(mut self, detail: impl Into<Option<Words>>) -> Self {
@@ -69,19 +83,21 @@ pub(super) fn entry(log: &Log, index: Index) -> Words {
     }
 }
 
+/// A clause about the end of a node's log.
+pub(super) fn log_end(step: &Step) -> Words {
+    let (node, log) = (step.node, &step.after.log);
+    match log.last_index().0 {
+        0 => words!("{node}’s log is empty", node),
+        index => words!(
+            "{node}’s log ends at index {index} with term {term}",
+            node,
+            index,
+            term = log.last_term().0
+        ),
+    }
+}
+
 /// Compares the ends of two nodes' logs, if they show logs.
 pub(super) fn log_ends(one: &Step, other: &Step) -> Option<Words> {
-    let end = |step: &Step| {
-        let (node, log) = (step.node, &step.after.log);
-        match log.last_index().0 {
-            0 => words!("{node}’s log is empty", node),
-            index => words!(
-                "{node}’s log ends at index {index} with term {term}",
-                node,
-                index,
-                term = log.last_term().0
-            ),
-        }
-    };
-    one.after.has_log.then(|| words!("{one}, and {other}.", one = end(one), other = end(other)))
+    one.after.has_log.then(|| words!("{one}, and {other}.", one = log_end(one), other = log_end(other)))
 }

@@ -1,7 +1,7 @@
 //! Queries about the steps of a run: which step caused which, and what a node had received.
 
 use super::finding::{ms, quoted, short};
-use crate::model::{NodeId, NodeSet, Violation};
+use crate::model::{Index, Log, NodeId, NodeSet, Violation};
 use crate::scenario::{Words, words};
 use crate::script::QUORUM;
 use crate::script::replay::{Input, Sent, Step};
@@ -21,6 +21,8 @@ pub(super) struct History<'a> {
     pub campaigns: Vec<&'a Step>,
     /// The steps in which a node becomes the leader or decides.
     pub wins: Vec<&'a Step>,
+    /// Whether the script's indices may be one lower than those shown: a request has -1, or logs begin with a sentinel.
+    pub may_count_from_zero: bool,
     /// The [form](Self::form) of a response that is known to grant a request.
     granting: Option<Value>,
     /// The number of steps that queries may still visit.
@@ -36,6 +38,14 @@ impl Sent {
             let is_yes = name == "ok" || name == "vote" || has(&["grant", "succe", "accept", "agree", "yes"]);
             (is_yes || has(&["reject", "refus", "denied"])).then_some(value == is_yes)
         })
+    }
+
+    /// The index from which a log has the entries of the message.
+    pub(super) fn first_index(&self, log: &Log) -> Option<Index> {
+        let entries = Some(self.entries()).filter(|entries| !entries.is_empty())?;
+        Index(1)
+            .through(log.last_index())
+            .find(|first| log.iter_from(*first).take(entries.len()).eq(&entries))
     }
 
     pub(super) fn has_type_of(&self, other: &Self) -> bool {
@@ -83,6 +93,10 @@ impl<'a> History<'a> {
             steps,
             budget,
             granting: None,
+            may_count_from_zero: steps.first().is_some_and(|step| step.after.log.last_index().0 > 0)
+                || steps.iter().flat_map(|step| &step.sent).any(|sent| {
+                    sent.verdict().is_none() && sent.fields().iter().any(|field| field.value == -1)
+                }),
             run,
             violation: run.violations().first(),
             exercise,
@@ -148,6 +162,11 @@ impl<'a> History<'a> {
     /// The same, if another node sent the message as a leader.
     pub fn leader(&self, step: &Step) -> Option<&'a Step> {
         self.sender(step).filter(|sender| sender.after.leads && sender.node != step.node)
+    }
+
+    /// The same, unless the leader only responds, as when it refuses a vote.
+    pub fn heartbeat(&self, step: &Step) -> Option<&'a Step> {
+        self.leader(step).filter(|leader| leader.takes_lead() || self.question(step).is_none())
     }
 
     /// What the step sends back to the sender of its message.
@@ -231,6 +250,10 @@ impl<'a> History<'a> {
 
     pub fn is_quorum(&self, nodes: NodeSet) -> bool {
         self.run.rule().is_quorum(QUORUM, nodes)
+    }
+
+    pub fn weight(&self, node: NodeId) -> u32 {
+        self.run.rule().weight(NodeSet::only(node)).0
     }
 
     /// A list of nodes with their weight.

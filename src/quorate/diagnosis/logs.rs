@@ -3,6 +3,7 @@
 use super::elections::OLDER_TERM;
 use super::finding::{Finding, entry, log_ends, ms};
 use super::history::{GRACE_MS, History};
+use super::misstatements::{self, Suspect};
 use crate::model::{Index, Log, NodeSet};
 use crate::scenario::words;
 use crate::script::replay::{Probe, Sent, Step};
@@ -75,7 +76,10 @@ pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Findi
     };
     let committed =
         commit.map(|it| words!("{peer} committed that entry at {ms} ms.", peer = it.node, ms = ms(it)));
-    Some(finding.detail(committed).detail(history.trigger(step)).probe(Probe::Log).decisive(commit.is_some()))
+    let finding = finding.detail(committed).detail(history.trigger(step)).decisive(commit.is_some());
+    // A follower has to replace an entry that conflicts with its leader's, so that line is not wrong.
+    let finding = if conflicts { finding } else { finding.probe(Probe::Log) };
+    Some(finding.unless_misled(history, misstatements::append(history, step)))
 }
 
 /// A follower accepts entries, but its log then differs from the leader's at or before them.
@@ -86,8 +90,12 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
         return None;
     }
     let (log, source, entries) = (&*step.after.log, &*leader.after.log, step.message()?.entries());
-    let is_sent = |first: &Index| source.iter_from(*first).take(entries.len()).eq(&entries);
-    let first = entries.first().and_then(|_| Index(1).through(source.last_index()).find(is_sent))?;
+    let suspect = misstatements::append(history, step);
+    let is_false = suspect.as_ref().is_some_and(Suspect::is_certain);
+    let first = step
+        .message()?
+        .first_index(source)
+        .or_else(|| difference(log, &step.before.log).filter(|_| is_false))?;
     let index = difference(source, log).filter(|index| *index < first + entries.len() as u32)?;
     let (node, peer, own, theirs) = (step.node, leader.node, entry(log, index), entry(source, index));
     let fact = words!(
@@ -113,7 +121,31 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
         Finding::new(step, fact, rule)
             .detail(history.trigger(step))
             .line(response.map(|it| it.line))
-            .probe(Probe::Log),
+            .probe(Probe::Log)
+            .unless_misled(history, suspect),
+    )
+}
+
+/// A follower replaces a conflicting entry, but keeps later entries that the leader does not have.
+pub(super) fn kept_tail<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let leader = history.leader(step).filter(|_| changes_log(step))?;
+    let (old, new, source) = (&*step.before.log, &*step.after.log, &*leader.after.log);
+    let replaced = difference(old, new)?;
+    let kept = difference(new, source).filter(|it| *it > replaced && new.get(*it) == old.get(*it))?;
+    let fact = words!(
+        "{node} replaces {old} with {peer}’s {new}, but keeps {kept} after it.",
+        node = step.node,
+        old = entry(old, replaced),
+        peer = leader.node,
+        new = entry(new, replaced),
+        kept = entry(new, kept)
+    );
+    let rule = text!("A follower must remove a conflicting entry and all entries that follow it.");
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(history.trigger(step))
+            .probe(Probe::Log)
+            .unless_misled(history, misstatements::append(history, step)),
     )
 }
 
@@ -167,11 +199,19 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
     } else {
         return None;
     };
+    let suspect = history
+        .between(elected, step)
+        .filter(|it| {
+            !history.is_quorum(nodes) && history.sender(it).is_some_and(|peer| !nodes.contains(peer.node))
+        })
+        .filter_map(|it| misstatements::excess_match(history, it, log, index))
+        .max_by_key(Suspect::is_certain);
     let mut cells = history.violation.iter().flat_map(|it| &it.witness.cells);
     Some(
         finding
             .probe(Probe::Quorum)
-            .decisive(cells.any(|(_, cell)| step.before.commit < *cell && *cell <= index)),
+            .decisive(cells.any(|(_, cell)| step.before.commit < *cell && *cell <= index))
+            .unless_misled(history, suspect),
     )
 }
 
@@ -181,6 +221,10 @@ pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Opti
     let index = (step.before.commit + 1)
         .through(step.after.commit)
         .find(|it| commit_of(history, step, log, *it).is_none())?;
+    let suspect = match index > leader.after.commit {
+        true => misstatements::commit(history, step, |stated| stated >= i64::from(index.0)),
+        false => misstatements::append(history, step),
+    };
     let own = entry(log, index);
     let fact = match index > leader.after.commit {
         true => words!(
@@ -203,11 +247,7 @@ pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Opti
         "A follower must not commit beyond the leader’s commit index, or beyond the last \
          entry that the message proves to match."
     );
-    Some(
-        Finding::new(step, fact, rule)
-            .detail(history.trigger(step))
-            .line(history.response(step).map(|it| it.line)),
-    )
+    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
 }
 
 /// A leader does not commit an entry that a quorum has acknowledged.
@@ -239,7 +279,8 @@ pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option
         "A leader must track acknowledgements, and commit an entry of its term once it is \
          stored on more than half of the total weight, including its own."
     );
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)))
+    let suspect = misstatements::short_match(history, step, index);
+    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
 }
 
 /// A follower never commits an entry that it stores and that its leader has committed.
@@ -266,13 +307,20 @@ pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Optio
         "Followers must learn the commit index from the leader’s messages, including those \
          without entries."
     );
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)))
+    // A leader may hold its commit index back until it knows that the follower has the entries.
+    let withheld = |it| misstatements::commit(history, it, |stated| stated <= i64::from(own.0));
+    let suspect = history
+        .onward(step)
+        .rfind(|it| history.heartbeat(it).is_some())
+        .and_then(withheld)
+        .and_then(|_| withheld(step));
+    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
 }
 
 /// A follower keeps receiving messages from its leader, but its log does not catch up, or it never acknowledges them.
 pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let leader = history.leader(step).filter(|it| it.after.has_log && it.after.term == step.after.term)?;
-    let (node, peer, message) = (step.node, leader.node, step.message()?);
+    let (node, peer) = (step.node, leader.node);
     let missing = difference(&leader.after.log, &step.after.log);
     let is_stuck = match missing {
         Some(index) => history.last(node)?.after.log.get(index) == step.after.log.get(index),
@@ -303,6 +351,11 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<F
         index,
         count = later().count() + 1
     );
+    let suspect = misstatements::append(history, step).or_else(|| {
+        let response =
+            history.earlier(leader).find(|it| history.sender(it).is_some_and(|it| it.node == node))?;
+        misstatements::excess_match(history, response, &leader.after.log, index)
+    });
     let is_offered = step.message()?.entries().iter().any(|it| Some(it) == leader.after.log.get(index));
     let (rule, line) = match is_offered {
         true => (
@@ -314,7 +367,8 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<F
                 "A leader must send the entries that a follower lacks: earlier ones after a \
                  rejection, and the next ones after an acknowledgement."
             ),
-            Some(message.line),
+            // The mistake is in the follower's response or in its handling, not where entries are sent.
+            None,
         ),
     };
     Some(
@@ -322,6 +376,7 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<F
             .detail(log_ends(step, leader))
             .detail(history.trigger(step))
             .detail(history.outcome(step))
-            .line(line),
+            .line(line)
+            .unless_misled(history, suspect),
     )
 }

@@ -2,15 +2,19 @@
 //!
 //! A violation is often detected long after the mistake, and at another node. This module replays the run and checks
 //! each step against the rules of the exercises. The checks use the state that nodes show, and which message caused which
-//! step, so messages may have any names. They only explain a failure. Only `replies` can make a test fail.
+//! step, so messages may have any names. Before a node is blamed, `misstatements` checks what it was told.
+//!
+//! The checks only explain a failure. Only `replies` can make a test fail.
 
 crate::model::translations!(crate::diagnosis);
 
 mod clients;
 mod elections;
+mod fields;
 mod finding;
 mod history;
 mod logs;
+mod misstatements;
 mod proposals;
 pub(crate) mod replies;
 mod stalls;
@@ -35,9 +39,11 @@ const SAFETY: &[Check] = &[
     logs::stale_append,
     logs::removal,
     logs::mismatch,
+    logs::kept_tail,
     logs::early_commit,
     logs::follower_commit,
     proposals::second_vote,
+    proposals::false_notice,
     proposals::missing_quorum,
     clients::early_reply,
     clients::unsafe_read,
@@ -64,8 +70,14 @@ const PROGRESS: &[Check] = &[
 ];
 
 /// Checks for steps that cause an unnecessary election.
-const STABILITY: &[Check] =
-    &[stalls::ignored_term, stalls::needless_step_down, stalls::no_timer, stalls::needless_election];
+const STABILITY: &[Check] = &[
+    stalls::ignored_term,
+    stalls::needless_step_down,
+    stalls::no_timer,
+    stalls::ignored_leader,
+    stalls::hasty_election,
+    stalls::needless_election,
+];
 
 /// The most steps that all checks together may visit. Checks nest their scans, and are not split into time slices.
 const VISITS_MAX: u32 = 20_000_000;
@@ -108,7 +120,7 @@ impl Diagnosis {
             Replay::of(&scenario.settings, run, violation.map_or(run.trace().events(), |it| it.event))?;
         let budget = Cell::new(VISITS_MAX);
         let history = History::new(&replay.steps, run, exercise, &budget);
-        let Finding { step, fact, details, rule, line, probe, .. } =
+        let Finding { step, fact, details, rule, line, probe, field, .. } =
             find(&history, exceeded, replay.is_complete)?;
         Some(Self {
             event: step.event,
@@ -117,10 +129,12 @@ impl Diagnosis {
             fact,
             details,
             rule: exercise.map(|_| rule),
-            line: probe
-                .and_then(|probe| replay.line(step.index, &probe))
-                .or(line)
-                .and_then(|line| call_start(scenario.script()?, line)),
+            line: field.and_then(|(sent, name)| sent.line_of(&name, scenario.script()?)).or_else(|| {
+                call_start(
+                    scenario.script()?,
+                    probe.and_then(|probe| replay.line(step.index, &probe)).or(line)?,
+                )
+            }),
         })
     }
 
@@ -172,5 +186,7 @@ fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -
         Some(false) => findings(clients::logged_read).next().or(unsafe_step),
         None => unsafe_step.filter(decisive).or_else(|| first_of(PROGRESS)),
     };
-    found.filter(|_| history.has_budget()).or(flood)
+    let found = found.filter(|_| history.has_budget()).or(flood)?;
+    let suspect = misstatements::sender(history, found.step).filter(|_| !found.is_traced);
+    Some(found.unless_misled(history, suspect))
 }

@@ -81,6 +81,24 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
     Some(Finding::new(step, fact, rule).detail(restart).line(history.response(step).map(|it| it.line)))
 }
 
+/// A node adopts a value from a message whose sender has decided another one.
+pub(super) fn false_notice<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (message, sender) =
+        (step.message()?, history.sender(step).filter(|it| applies(history) && it.decides())?);
+    let (value, own) = (decision(step).filter(|_| step.decides())?, decision(sender)?);
+    (mentions(&message.text, value) && !mentions(&message.text, own)).then(|| {
+        let fact = words!(
+            "{node} decides “{own}”, but sends {message} to {peer}.",
+            node = sender.node,
+            own,
+            message = quoted(message),
+            peer = step.node
+        );
+        Finding::new(sender, fact, text!("A node must announce the value that it has decided."))
+            .line(message.line)
+    })
+}
+
 /// For a step that receives a response: the step that first sent the node's latest request of that type, and the nodes
 /// that have not refused that request in their responses.
 fn round<'a>(history: &History<'a>, step: &'a Step) -> Option<(&'a Step, NodeSet)> {
@@ -167,10 +185,13 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
         "A node may support a second value only in a later round, and a proposer must adopt \
          the latest value that its quorum has accepted."
     );
+    // It is right to support a later round. The mistake is then in the proposer's choice, or in a promise before it.
+    let numbers = Vec::from_iter(new.fields().into_iter().zip(old.fields()));
+    let is_earlier = !numbers.is_empty() && numbers.iter().all(|(new, old)| new.value < old.value);
     Some(
         Finding::new(step, fact, rule)
             .detail(history.restart(first, step))
-            .line(history.response(step).map(|it| it.line)),
+            .line(history.response(step).filter(|_| !has_round(new) || is_earlier).map(|it| it.line)),
     )
 }
 

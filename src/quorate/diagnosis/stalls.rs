@@ -3,6 +3,7 @@
 use super::elections::{NEWER_TERM, OLDER_TERM, rival_vote};
 use super::finding::{Finding, log_ends, ms, quoted, short};
 use super::history::{GRACE_MS, History};
+use super::misstatements::{self, Suspect};
 use crate::model::{NodeId, Text};
 use crate::scenario::{Words, words};
 use crate::script::replay::{Input, Sent, Step};
@@ -43,10 +44,8 @@ pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> O
     let steps_down = step.before.leads && !step.after.leads
         || step.before.is_candidate && !step.after.is_candidate && !step.after.leads;
     // A candidate may give up after refusals, which can have any form.
-    let is_harmless = || match step.before.leads {
-        true => !step.receives_refusal(),
-        false => history.candidate(step).is_some() || history.grant(sender).is_some(),
-    };
+    let is_harmless =
+        || step.before.leads || history.candidate(step).is_some() || history.grant(sender).is_some();
     (steps_down && (term < own || term == own && !sender.after.leads && is_harmless())).then(|| {
         let fact = words!(
             "{node} steps down in term {own} after a message from {peer} in term {term}.",
@@ -120,9 +119,11 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<
         };
         let disk = || words!("After this step, `node.disk` is {disk}.", disk = short(&step.after.disk));
         Finding::new(step, fact, rule)
+            .detail(history.trigger(step))
             .detail(history.outcome(step))
             .detail(log_ends(candidate, step).unwrap_or_else(disk))
             .line(history.response(step).map(|it| it.line))
+            .unless_misled(history, misstatements::request(history, step, false))
     })
 }
 
@@ -162,6 +163,44 @@ pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(last_refusal(history, step)))
 }
 
+/// A candidate hears from the leader of its term, but remains a candidate until it starts another election.
+pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, term) = (step.node, step.after.term);
+    let peer = history.heartbeat(step).filter(|it| it.after.term == term && step.after.is_candidate)?.node;
+    let next = history.onward(step).find(|it| !it.after.is_candidate || it.after.term > term)?;
+    history.campaign(next).filter(|it| it.index == next.index)?;
+    let fact = words!(
+        "{node} remains a candidate after it hears from {peer}, the leader of its term {term}.",
+        node,
+        peer,
+        term
+    );
+    let rule = text!(
+        "A candidate that hears from the leader of its own term must become a follower and restart its \
+         election timeout."
+    );
+    let result = words!("At {ms} ms, it starts another election.", ms = ms(next));
+    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(result))
+}
+
+/// A message makes a node leave a term that has a winner, although it brings no newer term.
+pub(super) fn hasty_election<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let (node, term, sender) = (step.node, step.before.term, history.sender(step)?);
+    history.campaign(step).filter(|it| it.index == step.index)?;
+    let peer = history.wins.iter().find(|it| it.after.term == term)?.node;
+    // Any other message may complete a pre-vote.
+    (step.receives_refusal() || sender.after.leads || history.candidate(step).is_some()).then(|| {
+        let fact = words!(
+            "{node} leaves term {term}, which {peer} wins, without waiting for a timeout.",
+            node,
+            term,
+            peer
+        );
+        let rule = text!("A node may start a new term only when its election timeout expires.");
+        Finding::new(step, fact, rule).detail(history.trigger(step))
+    })
+}
+
 /// An election although the term has a leader whose messages were not lost.
 pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.before.term);
@@ -175,7 +214,8 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
     }
     let elected = *history.wins.iter().rfind(|it| it.after.term == term && it.index < step.index)?;
     let peer = elected.node;
-    let heard = history.earlier(step).find(|it| history.leader(it).is_some_and(|it| it.after.term == term));
+    let heard =
+        history.earlier(step).find(|it| history.heartbeat(it).is_some_and(|it| it.after.term == term));
     if let Some(heard) = heard.filter(|it| ms(step) - ms(it) < GRACE_MS / 2) {
         let fact = words!(
             "{node} starts an election only {ms} ms after it received {message} from its leader \
@@ -189,7 +229,9 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
             "Each message from the current leader must restart the election timeout, which must \
              be longer than the heartbeat interval."
         );
-        return Some(Finding::new(step, fact, rule));
+        return Some(
+            Finding::new(step, fact, rule).unless_misled(history, misstatements::sender(history, heard)),
+        );
     }
     let sent =
         history.between(elected, step).filter(|it| it.sent_to(node).is_some()).last().unwrap_or(elected);
@@ -288,6 +330,11 @@ pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
             count
         );
         let rule = text!("Messages must not trigger each other endlessly.");
-        Finding::new(step, fact, rule).detail(history.trigger(step)).line(sent.line)
+        let mut exchange = std::iter::once(step).chain(history.sender(step));
+        let suspect = exchange.find_map(|it| misstatements::append(history, it).filter(Suspect::is_certain));
+        Finding::new(step, fact, rule)
+            .detail(history.trigger(step))
+            .line(sent.line)
+            .unless_misled(history, suspect)
     })
 }

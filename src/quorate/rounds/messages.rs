@@ -17,7 +17,8 @@ const BROADCAST: Span = Span::ms(1);
 
 impl Reader<'_> {
     fn tone(&self, message: Fact) -> Tone {
-        self.spec.messages.get(usize::from(message.code)).map_or(Tone::Plain, |word| word.tone)
+        let tone = self.spec.messages.get(usize::from(message.code)).map_or(Tone::Plain, |word| word.tone);
+        if tone == Tone::Routine && self.vocabulary.reads_heartbeats { Tone::Plain } else { tone }
     }
 
     pub(super) fn facts(&self, message: usize) -> Facts {

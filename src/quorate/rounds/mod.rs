@@ -207,6 +207,13 @@ impl Rounds {
         reader::Reader::new(run, records.start).read(records)
     }
 
+    /// The same, with heartbeats read like any other message.
+    pub(crate) fn with_heartbeats(run: &dyn Cluster, records: Range<usize>) -> Self {
+        let mut reader = reader::Reader::new(run, records.start);
+        reader.vocabulary.reads_heartbeats = true;
+        reader.read(records)
+    }
+
     /// The last record of a round: that of its result, or else the last one of its messages.
     #[must_use]
     pub fn last_record(&self, round: &Round) -> usize {

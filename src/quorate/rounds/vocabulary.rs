@@ -96,6 +96,8 @@ pub(super) struct Vocabulary {
     rules: Vec<Vec<(&'static RoundKind, Act)>>,
     /// For each rule, whether a sequence diagram mentions it.
     noted: Vec<bool>,
+    /// Whether heartbeats are read even if they decide nothing.
+    pub reads_heartbeats: bool,
 }
 
 impl Vocabulary {
@@ -129,6 +131,7 @@ impl Vocabulary {
         Self {
             messages: spec.messages.iter().map(|word| mentions(spec, word.name, parts)).collect(),
             rules: spec.rules.iter().map(|word| mentions(spec, word.name, acts)).collect(),
+            reads_heartbeats: false,
             noted: spec.rules.iter().map(|word| spec.note(word.name).is_some()).collect(),
         }
     }
@@ -154,7 +157,7 @@ impl Vocabulary {
     pub(super) fn sieve(&self, spec: &Spec) -> Sieve {
         let mut sieve = Sieve::of(&[Kind::Vanish, Kind::Role, Kind::Boot, Kind::Crash]);
         for (word, code) in spec.messages.iter().zip(0..=u8::MAX) {
-            if word.tone != Tone::Routine {
+            if self.reads_heartbeats || word.tone != Tone::Routine {
                 sieve = sieve.and(Kind::Send, code).and(Kind::Arrive, code);
             }
         }

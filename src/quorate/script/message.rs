@@ -49,7 +49,10 @@ impl Body {
 }
 
 fn tone(body: &Json) -> Tone {
-    match ["ok", "granted", "success"].iter().find_map(|field| body[field].as_bool()) {
+    match ["ok", "granted", "voteGranted", "vote_granted", "success"]
+        .iter()
+        .find_map(|field| body[field].as_bool())
+    {
         Some(true) => Tone::Yes,
         Some(false) => Tone::No,
         None if body["type"] == "heartbeat" || body["entries"].as_array().is_some_and(Vec::is_empty) => {

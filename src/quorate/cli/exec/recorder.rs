@@ -173,7 +173,10 @@ fn small(value: &Value) -> Option<u32> {
 }
 
 fn tone(body: &Value) -> &'static str {
-    match ["ok", "granted", "vote_granted", "success"].iter().find_map(|field| body[field].as_bool()) {
+    match ["ok", "granted", "voteGranted", "vote_granted", "success"]
+        .iter()
+        .find_map(|field| body[field].as_bool())
+    {
         Some(true) => "yes",
         Some(false) => "no",
         None if body["type"] == "error" => "no",

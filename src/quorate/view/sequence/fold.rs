@@ -83,7 +83,8 @@ fn items(
             items.push((message.sent, Pattern::Message(message.fact.code, message.from.0, is_lost)));
         }
     }
-    let news = Sieve::of(&[Kind::Fault, Kind::Change, Kind::Return]).and_rules(spec, Notice::Notable);
+    let news =
+        Sieve::of(&[Kind::Fault, Kind::Change, Kind::Return, Kind::Role]).and_rules(spec, Notice::Notable);
     trace.first(records.clone(), &news, &mut |place, record| {
         let detail = record.detail();
         if let Detail::Because { rule } = detail {
@@ -91,6 +92,9 @@ fn items(
             if is_noted && events.binary_search(&trace.event_of(place)).is_err() {
                 items.push((place, Pattern::Rule(rule.code, record.node.0)));
             }
+        } else if record.kind == Kind::Role {
+            // Without tallies, only a new leader tells a won election from a repetition.
+            items.extend((record.leads() && spec.rounds.is_empty()).then_some((place, Pattern::News)));
         } else if !matches!(detail, Detail::Return { outcome, .. } if !outcome.is_yes()) {
             items.push((place, Pattern::News));
         }

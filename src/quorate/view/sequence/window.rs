@@ -9,13 +9,19 @@ use std::ops::Range;
 /// The smallest number of requests in a page.
 const PAGE_MIN: usize = 400;
 
+/// Whether a diagram can show all heartbeats. A script does not say which ones matter, and its mistake may be to ignore one.
+pub(crate) fn shows_heartbeats(run: &dyn Cluster) -> bool {
+    run.spec().id == crate::script::ID
+}
+
 /// A sieve for the requests of nodes and clients.
 fn requests(run: &dyn Cluster) -> Sieve {
     let spec = run.spec();
     let is_grant =
         |name| spec.rounds.iter().flat_map(|table| table.kinds).any(|kind| kind.grants.contains(&name));
     let words = spec.messages.iter().zip(0..=u8::MAX);
-    let asking = words.filter(|(word, _)| word.tone != Tone::Routine && !is_grant(word.name));
+    let asking = words
+        .filter(|(word, _)| (word.tone != Tone::Routine || shows_heartbeats(run)) && !is_grant(word.name));
     asking.fold(Sieve::of(&[Kind::Call]), |sieve, (_, code)| sieve.and(Kind::Send, code))
 }
 
@@ -59,4 +65,12 @@ pub(crate) fn has_earlier(run: &dyn Cluster, record: usize) -> bool {
 /// The rounds that reach into some records. Reading begins earlier, to find those that are under way.
 pub(crate) fn rounds(run: &dyn Cluster, records: &Range<usize>) -> Rounds {
     Rounds::of(run, back(run, records.start, 0.5)..records.end)
+}
+
+/// The same for a diagram. Logical clocks never count heartbeats, so a diagram with clocks omits them.
+pub(crate) fn drawn(run: &dyn Cluster, records: &Range<usize>, has_clocks: bool) -> Rounds {
+    match shows_heartbeats(run) && !has_clocks {
+        true => Rounds::with_heartbeats(run, back(run, records.start, 0.5)..records.end),
+        false => rounds(run, records),
+    }
 }

@@ -33,6 +33,7 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
   await expect(result(page).getByRole("status")).toHaveText(/^At \d+ ms, S\d votes for .+ Rule: A vote must be stored/);
   await expect(result(page).getByRole("button", { name: /^Line \d+$/ })).toBeVisible();
   await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await page.getByRole("button", { name: "Scene", exact: true }).click();
   await expect(async () => {
     await page.keyboard.press("ArrowRight");
     await settled(page);
@@ -55,6 +56,22 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
   await expect(editor(page)).toContainText("exercise: log");
   await page.reload();
   await expect(marked(page)).toHaveText([/^3\. /]);
+});
+
+test("a failure shows its rounds, with the heartbeat that a candidate ignores", { tag: "@heavy" }, async ({ page }) => {
+  const sequence = page.getByRole("button", { name: "Sequence", exact: true });
+  await open(page, "./#scenario=script/election-solved");
+  const right = await saved(page);
+  await write(page, right.replace("disk.term) follow", 'disk.term && state.role === "follower") follow'));
+  await failTest(page);
+  await expect(result(page).getByRole("status")).toContainText("S2 remains a candidate after it hears from S1");
+  await expect(sequence).toHaveAttribute("aria-pressed", "true");
+  await page.keyboard.press("End");
+  await expect(page.locator(".sq-view").getByRole("listitem")).toContainText([/Ask, term 1/, /Ask, term 1/, /Heartbeat, term 1/, /Ask, term 2/]);
+  await expect(page.locator(".sq-view")).not.toContainText("omitted");
+  await write(page, right);
+  await expect(result(page)).toContainText("now holds in the run that previously failed");
+  await expect(sequence).toHaveAttribute("aria-pressed", "true");
 });
 
 test("a missed requirement is said to hold once the same run meets it", { tag: "@heavy" }, async ({ page }) => {

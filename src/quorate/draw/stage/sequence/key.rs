@@ -58,7 +58,8 @@ impl Key {
                 sight.excerpt.hide.split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
             say(said!(lang, "Hidden: {names}.", names = names.join(lang.marks().list)));
         }
-        let has_heartbeats = sight.run.spec().messages.iter().any(|word| word.tone == Tone::Routine);
+        let omits_heartbeats = !crate::view::sequence::window::shows_heartbeats(sight.run)
+            && sight.run.spec().messages.iter().any(|word| word.tone == Tone::Routine);
         match sight.clocks {
             _ if diagram.steps.is_empty() => say(said!(lang, "No messages so far.")),
             _ if matches!(sight.chosen, Some(Target::Step(_) | Target::Answer(_)))
@@ -67,10 +68,13 @@ impl Key {
                 say(said!(lang, "Highlighted: what led to this event."));
             }
             Clocks::None if sight.is_figure => {}
+            Clocks::None if diagram.omits_retries && !omits_heartbeats => {
+                say(said!(lang, "Not to scale; some retries omitted."))
+            }
             Clocks::None if diagram.omits_retries => {
                 say(said!(lang, "Not to scale; heartbeats and some retries omitted."))
             }
-            Clocks::None if has_heartbeats => say(said!(lang, "Not to scale; heartbeats omitted.")),
+            Clocks::None if omits_heartbeats => say(said!(lang, "Not to scale; heartbeats omitted.")),
             Clocks::None => say(said!(lang, "Not to scale.")),
             Clocks::Lamport if has_clocks => say(said!(lang, "Lamport clocks (heartbeats not counted).")),
             Clocks::Vector if has_clocks => {

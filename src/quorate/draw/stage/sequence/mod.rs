@@ -98,7 +98,8 @@ impl Sequence {
         let start = start.unwrap_or_else(|| window::back(run, limits.end, pages(sight))).max(limits.start);
         let records =
             start..window::forward(run, start, 2.0 * pages(sight), limits.end).unwrap_or(limits.end);
-        Self::new(&words, sight, &window::rounds(run, &records), records, Overflow::Scrolls)
+        let rounds = window::drawn(run, &records, sight.clocks != Clocks::None);
+        Self::new(&words, sight, &rounds, records, Overflow::Scrolls)
     }
 
     /// The diagram that a file shows, for an embed.
@@ -113,7 +114,7 @@ impl Sequence {
             (limits(sight), sight.excerpt.since.is_some() || sight.clocks != Clocks::None);
         let start =
             window::back(sight.run, limits.end, if is_given { PAGES_MAX } else { 1.0 }).max(limits.start);
-        let rounds = window::rounds(sight.run, &(start..limits.end));
+        let rounds = window::drawn(sight.run, &(start..limits.end), sight.clocks != Clocks::None);
         let overflow = if sight.grows { Overflow::Grows } else { Overflow::Fits };
         let mut own = Self::new(words, sight, &rounds, start..limits.end, overflow);
         if !is_given {

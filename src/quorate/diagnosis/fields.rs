@@ -1,0 +1,107 @@
+//! Recognises the numbers in a script's message by their names, such as those of the skeletons and the Raft paper.
+
+use crate::script::replay::Sent;
+use serde_json::Value;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Meaning {
+    /// The sender's current term.
+    Term,
+    /// The term of a log entry.
+    EntryTerm,
+    /// The index before the entries of an append.
+    Previous,
+    Commit,
+    /// Any other position in the log.
+    Index,
+    /// The number of a round that confirms a read.
+    Round,
+    Weight,
+    Unknown,
+}
+
+/// A field that holds an integer. The name of a nested field is its path.
+pub(super) struct Field {
+    pub name: String,
+    pub value: i64,
+}
+
+impl Field {
+    /// Whether the name contains one of these words, in any case.
+    pub fn mentions(&self, words: &[&str]) -> bool {
+        let name = self.name.to_ascii_lowercase();
+        words.iter().any(|word| name.contains(word))
+    }
+
+    fn meaning(&self) -> Meaning {
+        let terms = ["term", "epoch", "currentTerm", "current_term"];
+        if terms.iter().any(|term| self.name.eq_ignore_ascii_case(term)) {
+            return Meaning::Term;
+        }
+        if self.mentions(&terms) {
+            let is_of_entry = self.mentions(&["last", "log", "prev", "prefix", "after"]);
+            return if is_of_entry { Meaning::EntryTerm } else { Meaning::Unknown };
+        }
+        let meanings: [(&[&str], _); 6] = [
+            (&["conflict", "applied", "time"], Meaning::Unknown),
+            (&["commit"], Meaning::Commit),
+            (&["prev", "prefix", "after"], Meaning::Previous),
+            (&["round", "seq", "probe", "read"], Meaning::Round),
+            (&["weight"], Meaning::Weight),
+            (&["last", "len", "index", "idx", "match", "position", "next", "ack"], Meaning::Index),
+        ];
+        meanings.iter().find(|(words, _)| self.mentions(words)).map_or(Meaning::Unknown, |(_, it)| *it)
+    }
+}
+
+fn collect(path: &str, object: &Value, fields: &mut Vec<Field>) {
+    for (name, value) in object.as_object().into_iter().flatten() {
+        match value.as_i64() {
+            Some(value) => fields.push(Field { name: format!("{path}{name}"), value }),
+            None => collect(&format!("{path}{name}."), value, fields),
+        }
+    }
+}
+
+impl Sent {
+    pub(super) fn fields(&self) -> Vec<Field> {
+        let mut fields = Vec::new();
+        collect("", &self.body, &mut fields);
+        fields
+    }
+
+    /// The field with a meaning, unless several could have it.
+    pub(super) fn field(&self, meaning: Meaning) -> Option<Field> {
+        let mut fields = self.fields().into_iter().filter(|field| field.meaning() == meaning);
+        fields.next().filter(|_| fields.next().is_none())
+    }
+
+    /// The line that sets a field: one within the call that sends the message, or else the only one that also has its type,
+    /// as when a helper function sends all messages.
+    pub(super) fn line_of(&self, name: &str, source: &str) -> Option<u32> {
+        let lines =
+            Vec::from_iter(source.lines().map(|line| line.split("//").next().unwrap_or_default().trim_end()));
+        let has = |place: usize, word: &str| {
+            lines[place].split(|c: char| !c.is_alphanumeric() && !"_.".contains(c)).any(|it| it == word)
+        };
+        let call = (self.line as usize).checked_sub(1).filter(|call| *call < lines.len())?;
+        let first = lines[..call].iter().rposition(|line| !line.ends_with(',')).map_or(0, |place| place + 1);
+        let last = call + lines[call..].iter().position(|line| !line.ends_with([',', '{', '(']))?;
+        let place = (first..=last).find(|place| has(*place, name)).or_else(|| {
+            let kind = self.body["type"].as_str()?;
+            let mut places = (0..lines.len())
+                .filter(|place| has(*place, name) && lines[*place].split(['"', '\'']).any(|it| it == kind));
+            places.next().filter(|_| places.next().is_none())
+        })?;
+        Some(place as u32 + 1)
+    }
+
+    /// Whether each of these numbers is in a field of its own, whatever the names.
+    pub(super) fn carries(&self, numbers: &[u32]) -> bool {
+        let mut fields = self.fields();
+        numbers.iter().all(|number| {
+            let place = fields.iter().position(|field| field.value == i64::from(*number));
+            place.map(|place| fields.swap_remove(place)).is_some()
+        })
+    }
+}

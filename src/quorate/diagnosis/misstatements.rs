@@ -1,0 +1,264 @@
+//! Decides whether a node that appears to break a rule has only acted on a false message.
+//!
+//! The other checks compare the states of two nodes, but a node knows only what it is told. Each function here compares a
+//! message with its sender's state, and returns `None` if the message does not excuse its receiver.
+
+use super::fields::{Field, Meaning};
+use super::finding::{Finding, entry, log_end, ms, quoted, short};
+use super::history::History;
+use crate::model::{Index, Log, Text};
+use crate::scenario::{Words, words};
+use crate::script::replay::{Sent, Step};
+
+const ACKNOWLEDGEMENT: Text = text!(
+    "A follower must acknowledge exactly the part of its log that the leader’s message proves to match."
+);
+
+/// A message that may have misled its receiver.
+pub(super) struct Suspect<'a> {
+    /// The step that receives it.
+    receipt: &'a Step,
+    /// What is false in it, and the rule that this breaks. `None` if the mistake may be on either side.
+    falsehood: Option<(Words, Text)>,
+    /// The name of the false field, if only one can be.
+    field: Option<String>,
+}
+
+impl<'a> Suspect<'a> {
+    const fn unclear(receipt: &'a Step) -> Self {
+        Self { receipt, falsehood: None, field: None }
+    }
+
+    /// A message whose field contradicts `truth`, a clause about its sender.
+    fn new(history: &History<'a>, receipt: &'a Step, field: &Field, truth: &Words, rule: Text) -> Self {
+        let fact = history.sender(receipt).map(|sender| {
+            words!(
+                "{node} sends `{name}: {value}` to {peer}, although {truth}.",
+                node = sender.node,
+                name = short(&field.name),
+                value = field.value.to_string(),
+                peer = receipt.node,
+                truth = *truth
+            )
+        });
+        Self { receipt, falsehood: fact.map(|fact| (fact, rule)), field: Some(field.name.clone()) }
+    }
+
+    fn unclear_if(self, is_unclear: bool) -> Self {
+        if is_unclear { Self::unclear(self.receipt) } else { self }
+    }
+
+    /// Keeps the suspicion if the index in a field `misleads`. It is certain only if that holds for every reading.
+    fn if_index(self, history: &History<'a>, field: &Field, misleads: impl Fn(i64) -> bool) -> Option<Self> {
+        let results = Vec::from_iter(readings(history, field).map(misleads));
+        results.contains(&true).then(|| self.unclear_if(results.contains(&false)))
+    }
+
+    pub const fn is_certain(&self) -> bool {
+        self.falsehood.is_some()
+    }
+}
+
+impl<'a> Finding<'a> {
+    /// Moves the finding to the sender of a false message. In doubt, it quotes the message and marks no line.
+    pub fn unless_misled(self, history: &History<'a>, suspect: Option<Suspect<'a>>) -> Self {
+        let Some(Suspect { receipt, falsehood, field }) = suspect else { return self };
+        let Some((sent, sender)) = receipt.message().zip(history.sender(receipt)) else { return self };
+        let Some((fact, rule)) = falsehood else {
+            let (peer, message) = (sender.node, quoted(sent));
+            let doubt = match self.details.iter().any(|detail| detail.en.contains(&message)) {
+                true => words!("The mistake may also be in {peer}’s message.", peer),
+                false => words!("The mistake may also be in {peer}’s message {message}.", peer, message),
+            };
+            return Self { line: None, probe: None, is_traced: true, ..self.detail(doubt) };
+        };
+        Self { is_traced: true, field: field.map(|name| (sent, name)), ..Self::new(sender, fact, rule) }
+            .detail(words!("The message is {message}.", message = quoted(sent)))
+            .detail(words!("Then, at {ms} ms, {fact}", ms = ms(self.step), fact = self.fact))
+            .line(sent.line)
+            .decisive(self.is_decisive)
+    }
+}
+
+/// The indices, counted from 1, that a field may stand for. A script may count from 0, or name the next index.
+fn readings(history: &History<'_>, field: &Field) -> impl Iterator<Item = i64> + use<> {
+    let is_exact = field.mentions(&["last", "prev", "after", "match", "commit", "position"]);
+    let (later, earlier) = (field.value.saturating_add(1), field.value.saturating_sub(1));
+    [Some(field.value), history.may_count_from_zero.then_some(later), (!is_exact).then_some(earlier)]
+        .into_iter()
+        .flatten()
+}
+
+fn has(step: &Step, index: Index) -> Words {
+    match step.after.log.get(index) {
+        Some(_) => words!("its log has {entry}", entry = entry(&step.after.log, index)),
+        None => words!("its log has no entry {index}", index),
+    }
+}
+
+/// A message with a false term or weight.
+pub(super) fn sender<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
+    let (message, sender) = (step.message()?, history.sender(step)?);
+    let (term, weight) = (sender.after.term, history.weight(sender.node));
+    if let Some(field) = message.field(Meaning::Weight).filter(|it| it.value != i64::from(weight))
+        && message.verdict() == Some(true)
+    {
+        let rule = text!("A vote must count with the voter’s own weight.");
+        return Some(Suspect::new(history, step, &field, &words!("its weight is {weight}", weight), rule));
+    }
+    let is_request = history.candidate(step).or_else(|| history.heartbeat(step)).is_some();
+    let Some(field) = message.field(Meaning::Term) else {
+        return (is_request && term > 0 && !message.carries(&[term])).then(|| Suspect::unclear(step));
+    };
+    // A response may repeat the term of its request.
+    let is_own = is_request
+        || message.verdict().is_some()
+            && history
+                .question(step)
+                .is_some_and(|(it, _)| it.fields().iter().all(|it| it.value != field.value));
+    (is_own && term > 0 && field.value != i64::from(term)).then(|| {
+        let rule = text!("A message must carry its sender’s current term.");
+        Suspect::new(history, step, &field, &words!("it shows term {term}", term), rule)
+    })
+}
+
+/// A request for a vote that describes a log for which the voter's response would be right.
+pub(super) fn request<'a>(history: &History<'a>, step: &'a Step, is_granted: bool) -> Option<Suspect<'a>> {
+    let (message, candidate) = (step.message()?, history.candidate(step).filter(|it| it.after.has_log)?);
+    let (real, own) = (candidate.after.log.last(), step.before.log.last());
+    let Some((term, index)) = message.field(Meaning::EntryTerm).zip(message.field(Meaning::Index)) else {
+        let is_true = message.carries(&[candidate.after.term, real.term.0, real.index.0]);
+        return (!is_true).then(|| Suspect::unclear(step));
+    };
+    let stated = term.value.max(0);
+    let is_term_true = stated == i64::from(real.term.0);
+    if is_term_true && index.value == i64::from(real.index.0) && !history.may_count_from_zero {
+        return None;
+    }
+    let rule = text!("A request for a vote must give the index and the term of the candidate’s last entry.");
+    Suspect::new(history, step, if is_term_true { &index } else { &term }, &log_end(candidate), rule)
+        .if_index(history, &index, |index| {
+            ((stated, index) >= (own.term.0.into(), own.index.0.into())) == is_granted
+        })
+}
+
+/// An append whose entries, or whose preceding entry, are not those of the leader's log.
+pub(super) fn append<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
+    let (message, leader) = (step.message()?, history.leader(step).filter(|it| it.after.has_log)?);
+    let (log, entries) = (&*leader.after.log, message.entries());
+    let start = message.first_index(log).map(Index::before);
+    let is_stated = |index: Index| message.carries(&[index.0, log.term(index).map_or(0, |it| it.0)]);
+    let Some((previous, term)) = message.field(Meaning::Previous).zip(message.field(Meaning::EntryTerm))
+    else {
+        return (!entries.is_empty() && !start.is_some_and(is_stated)).then(|| Suspect::unclear(step));
+    };
+    let rule = text!(
+        "A leader must send its entries unchanged, with the index and the term of the entry just before them."
+    );
+    // A script may show its entries in another form than it sends them.
+    let precedes = |index: &Index| {
+        let mut pairs = entries.iter().zip(1..).map(|(sent, offset)| (sent, log.get(*index + offset)));
+        pairs.all(|(sent, own)| match start {
+            Some(_) => own == Some(sent),
+            None => sent.term.0 == 0 || own.is_some_and(|own| own.term == sent.term),
+        })
+    };
+    let indices = readings(history, &previous).filter_map(|index| u32::try_from(index).ok().map(Index));
+    let indices = Vec::from_iter(indices.filter(|index| *index <= log.last_index()).filter(precedes));
+    let Some(&index) = indices.first() else {
+        let truth = match start {
+            Some(start) => words!("the entries in that message follow index {start} in its log", start),
+            None if entries.is_empty() => log_end(leader),
+            None => words!("the entries in that message differ from those after that index in its log"),
+        };
+        return Some(Suspect { field: None, ..Suspect::new(history, step, &previous, &truth, rule) });
+    };
+    // There is no entry at index 0, so any term that the follower accepts will do.
+    let is_true = |index: &Index| {
+        log.term(*index).is_some_and(|it| i64::from(it.0) == term.value.max(0))
+            || index.0 == 0 && step.before.log != step.after.log
+    };
+    (!indices.iter().any(is_true)).then(|| Suspect::new(history, step, &term, &has(leader, index), rule))
+}
+
+/// A leader's message with a commit index that `misleads`.
+pub(super) fn commit<'a>(
+    history: &History<'a>,
+    step: &'a Step,
+    misleads: impl Fn(i64) -> bool,
+) -> Option<Suspect<'a>> {
+    let (message, leader) = (step.message()?, history.leader(step)?);
+    let commit = leader.after.commit;
+    let Some(field) = message.field(Meaning::Commit) else {
+        return (!message.carries(&[leader.after.term, commit.0])).then(|| Suspect::unclear(step));
+    };
+    let truth = words!("its commit index is {commit}", commit);
+    Suspect::new(history, step, &field, &truth, text!("A leader must send its own commit index."))
+        .if_index(history, &field, misleads)
+}
+
+/// Whether a step receives a response that, for all that it can tell, belongs to its current term.
+fn seems_current(history: &History<'_>, step: &Step) -> bool {
+    history.question(step).is_some_and(|(_, asked)| {
+        let stated = step.message().and_then(|it| it.field(Meaning::Term));
+        asked.after.leads
+            && stated.map_or(asked.after.term.into(), |it| it.value) == i64::from(step.after.term)
+    })
+}
+
+/// An acknowledgement of an entry of the leader's `log` that the follower does not have.
+pub(super) fn excess_match<'a>(
+    history: &History<'a>,
+    step: &'a Step,
+    log: &Log,
+    index: Index,
+) -> Option<Suspect<'a>> {
+    let (message, peer, (question, _)) = (step.message()?, history.sender(step)?, history.question(step)?);
+    if step.receives_refusal() || !seems_current(history, step) {
+        return None;
+    }
+    let lacks = peer.after.log.get(index) != log.get(index);
+    if !lacks && peer.after.term == step.after.term {
+        return None;
+    }
+    let covers = |stated: i64| stated >= i64::from(index.0);
+    let Some(field) = message.field(Meaning::Index).filter(|_| lacks) else {
+        let sent = question
+            .field(Meaning::Previous)
+            .map(|it| it.value.saturating_add(question.entries().len() as i64));
+        let may_cover = sent.is_none_or(covers)
+            || message.fields().iter().any(|it| !it.mentions(&["term"]) && covers(it.value));
+        return may_cover.then(|| Suspect::unclear(step));
+    };
+    let truth = words!("it does not have the leader’s {entry}", entry = entry(log, index));
+    // The end of the follower's log is a true statement, which the leader may have misread.
+    let is_end = field.mentions(&["last", "len"]) && field.value == i64::from(peer.after.log.last_index().0);
+    let suspect = Suspect::new(history, step, &field, &truth, ACKNOWLEDGEMENT)
+        .unclear_if(is_end || message.verdict().is_none())
+        .if_index(history, &field, covers)?;
+    append(history, peer).filter(Suspect::is_certain).or(Some(suspect))
+}
+
+/// An acknowledgement that leaves out an entry which the follower has just stored.
+pub(super) fn short_match<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<Suspect<'a>> {
+    let field = step.message()?.field(Meaning::Index).filter(|it| it.mentions(&["match", "position"]))?;
+    let peer = history.sender(step).filter(|it| it.before.log.get(index) != it.after.log.get(index))?;
+    Suspect::new(history, step, &field, &has(peer, index), ACKNOWLEDGEMENT).if_index(
+        history,
+        &field,
+        |stated| stated < i64::from(index.0),
+    )
+}
+
+/// A response that appears to confirm a leader in a term or a round in which its sender has not done so.
+pub(super) fn confirmation<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
+    let (message, peer, (question, asked)) =
+        (step.message()?, history.sender(step)?, history.question(step)?);
+    if !seems_current(history, step) {
+        return None;
+    }
+    let round = |sent: &Sent| sent.field(Meaning::Round).map(|it| it.value);
+    let is_of_old_term = asked.after.term < step.after.term && round(message) > Some(0);
+    (peer.after.term != step.after.term || is_of_old_term || round(message) > round(question))
+        .then(|| Suspect::unclear(step))
+}
