@@ -610,3 +610,11 @@ fn run_prints_rounds_in_the_order_of_their_start() {
     let election = r#""node":"S3","message":"RequestVote","result":"won","votes":3,"needed":3,"answers":{"S1":"down","S2":"late","S3":"yes","S4":"yes","S5":"yes"}"#;
     assert!(text.contains(election), "{text}");
 }
+
+#[test]
+fn list_reports_an_absent_protocol_apart_from_its_table() {
+    let output = ran(&["list", "EPaxos"]);
+    assert_eq!(code(&output), 0);
+    assert!(err(&output).contains("does not simulate EPaxos"), "{}", err(&output));
+    assert!(output.stdout.starts_with(b"caspaxos/without-a-log "));
+}

@@ -244,6 +244,7 @@ fn list_searches_like_the_gallery() {
         (&["list", "CAP", "theorem"], "raft/cap "),
         (&["list", "leader-crsh"], "raft/leader-crash "),
         (&["list", "共享内存"], "abd/write-back "),
+        (&["list", "figure", "7"], "raft/figure-7 "),
     ] {
         let (code, found) = ran(&folder, args);
         assert!(code == 0 && found.starts_with(first), "{args:?}: {found}");

@@ -52,7 +52,10 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("figure", &["model", "sim", "verdict", "explain", "scenario", "sweep", "view", "cause"]),
     ("diagnosis", &["model", "sim", "script", "scenario"]),
     ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "diagnosis", "view", "cause"]),
-    ("status", &["model", "sim", "catalogue", "verdict", "explain", "scenario", "view", "cause", "tell"]),
+    (
+        "status",
+        &["model", "sim", "catalogue", "verdict", "explain", "scenario", "rounds", "view", "cause", "tell"],
+    ),
     ("draw", &["model", "sim", "scenario", "rounds", "view", "figure", "tell"]),
     (
         "ask",
@@ -179,6 +182,7 @@ const FLOORS: &[&str] = &[
     "class",
     "sandbox",
     "watch",
+    "state",
     "dialogs",
     "figure",
     "shell",

@@ -1,6 +1,6 @@
 //! The search of the gallery and of `quorate list`.
 
-use quorate::lookup::{items, search};
+use quorate::lookup::{items, notes, search};
 use quorate::model::Lang;
 
 fn names(query: &str, lang: Lang) -> Vec<String> {
@@ -77,4 +77,73 @@ fn every_topic_leads_to_scenarios_that_exist() {
 fn a_name_with_a_slash_matches_only_names() {
     let found = names("raft/", Lang::En);
     assert!(!found.is_empty() && found.iter().all(|name| name.contains("raft/")), "{found:?}");
+}
+
+#[test]
+fn a_figure_is_found_by_its_own_number_only() {
+    for lang in [Lang::En, Lang::Zh] {
+        for query in [
+            "figure 7",
+            "Fig. 7",
+            "fig7",
+            "figure seven",
+            "Raft paper figure 7",
+            "图7",
+            "Raft 论文图 7",
+            "图七",
+        ] {
+            assert_eq!(names(query, lang), ["raft/figure-7"], "{query}");
+        }
+        assert_eq!(names("fig. 8", lang), ["raft/figure-8"]);
+        assert_eq!(names("figure 2", lang), [""; 0]);
+    }
+}
+
+#[test]
+fn an_absent_protocol_is_named_with_the_closest_scenario() {
+    let lines = include_str!("../../src/quorate/lookup/absent.list").lines();
+    for (nearest, queries) in lines.filter_map(|line| line.split_once(": ")) {
+        for (query, lang) in queries.split(", ").flat_map(|query| [(query, Lang::En), (query, Lang::Zh)]) {
+            let (first, notes) = (&search(query, lang)[0], notes(query, lang));
+            assert_eq!(first.name, nearest, "{query}");
+            assert!(notes.len() == 1 && notes[0].contains(first.title), "{query}: {notes:?}");
+        }
+    }
+    for query in ["how does Chain-Replication work?", "chain replicaton", "chain repl", "什么是链式复制"]
+    {
+        assert!(
+            notes(query, Lang::En).concat().starts_with("Quorate does not simulate chain replication."),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn nothing_that_is_present_is_called_absent() {
+    let all =
+        [Lang::En, Lang::Zh].into_iter().flat_map(items).flat_map(|item| [item.name, item.title.to_owned()]);
+    let protocols = quorate::catalogue::PROTOCOLS.iter().map(|entry| entry.name.en);
+    let similar = [
+        "",
+        "is Paxos fast",
+        "FPaxos",
+        "blockchain replication",
+        "proof of stake",
+        "power failure",
+        "区块链复制",
+    ];
+    for query in all.chain(protocols.chain(similar).map(str::to_owned)) {
+        assert!(!notes(&query, Lang::En).concat().contains("does not simulate"), "{query}");
+    }
+}
+
+#[test]
+fn lamport_clocks_lead_to_the_sequence_view() {
+    for query in ["Lamport clocks", "Lamport's clock", "lamport timestamps", "Lamport时钟", "兰伯特时钟"]
+    {
+        assert_eq!(names(query, Lang::En)[0], "raft/first-election", "{query}");
+        assert!(notes(query, Lang::En).concat().contains("“Sequence”"), "{query}");
+        assert!(notes(query, Lang::Zh).concat().contains("“时序图”"), "{query}");
+    }
+    assert_eq!(notes("Lamport", Lang::En), [""; 0]);
 }

@@ -1,7 +1,7 @@
 //! `quorate list`, and the names that are near a mistyped one.
 
-use super::{Failure, table};
-use crate::lookup::{items, search};
+use super::{Failure, complain, table};
+use crate::lookup::{items, notes, search};
 use crate::model::{Lang, said};
 use std::io::Write;
 use strsim::normalized_damerau_levenshtein as likeness;
@@ -11,8 +11,9 @@ const OFFERED: usize = 3;
 /// The share of a word that must fit some name, for it to be taken as mistyped.
 const LIKENESS_LEAST: f64 = 0.5;
 
-/// Prints the names and titles that match a query, the best first.
+/// Prints the names and titles that match a query, the best first. Notes go to standard error.
 pub(super) fn print(query: &str, lang: Lang, out: &mut impl Write) -> Result<(), Failure> {
+    notes(query, lang).iter().for_each(|note| complain(note));
     let rows: Vec<_> =
         search(query, lang).into_iter().map(|item| vec![item.name, item.title.to_owned()]).collect();
     if rows.is_empty() {

@@ -3,10 +3,14 @@
 //! `corpus` collects the texts of each item, `text` splits them into terms, and `index` stores and ranks them.
 //! `query` lists the terms that the typed words may stand for. All languages are searched at once.
 //!
-//! To make a scenario findable under another name, add that name to `topics.list`.
+//! To make a scenario findable under another name, add that name to `topics.list`. Protocols that people look for in
+//! vain are in `absent.list`.
+
+crate::model::translations!(crate::lookup);
 
 mod corpus;
 mod index;
+mod notes;
 mod query;
 mod text;
 
@@ -15,6 +19,7 @@ use crate::model::Lang;
 use crate::scenario::{Scenario, exercises, gallery};
 use crate::survive::{FAMILY, READY, Ready};
 use index::Index;
+pub use notes::notes;
 use query::Query;
 use std::sync::OnceLock;
 
@@ -69,13 +74,19 @@ pub fn search(query: &str, lang: Lang) -> Vec<Item> {
     let index = INDEX.get_or_init(corpus::index);
     let scores = index.scores(&Query::read(&query, &index.words), items.len());
     let is_name = query.contains('/') && items.iter().any(|item| item.name.contains(&query));
+    let nearest: Vec<_> = notes::absent(&query).map(|(nearest, _)| nearest).collect();
+    let figures = text::figures(&query);
     let mut found = Vec::new();
     for (item, score) in items.into_iter().zip(scores) {
         let title = item.title.to_lowercase();
+        // The number in "figure 2" must not match a "two" in the story of another figure.
+        let fits = figures.is_empty() || text::figures(&title).iter().any(|own| figures.contains(own));
         // Exercises have general titles, which a story explains better.
         if item.name == query || title == query && !matches!(item.kind, Kind::Exercise) {
             found.push((f64::INFINITY, item));
-        } else if item.name.contains(&query) || !is_name && (score > 0.0 || title.contains(&query)) {
+        } else if !is_name && nearest.contains(&item.name.as_str()) {
+            found.push((f64::MAX, item));
+        } else if item.name.contains(&query) || !is_name && (fits && score > 0.0 || title.contains(&query)) {
             found.push((score, item));
         }
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The number of characters of a query that are read.
-const LENGTH_MAX: usize = 200;
+pub(super) const LENGTH_MAX: usize = 200;
 /// The most words that are joined into one, or that one word is split into.
 const COMPOUND_MAX: usize = 4;
 /// The confidence in a completed or corrected word.

@@ -54,6 +54,13 @@ pub(super) fn words(text: &str) -> Vec<String> {
     words.filter(|word| !word.is_empty()).map(str::to_ascii_lowercase).collect()
 }
 
+/// The numbers of the figures that a text cites, as in "Figure 7", "fig. 7" or "图 7".
+pub(super) fn figures(text: &str) -> Vec<u32> {
+    let terms: Vec<_> = words(text).iter().flat_map(|word| terms(word)).collect();
+    let cited = terms.windows(2).filter(|pair| pair[0] == stem("figure") || pair[0] == "图");
+    cited.filter_map(|pair| pair[1].parse().ok()).collect()
+}
+
 /// The terms of one of the [`words`]. An ignored word has none, and only a Chinese run can have several.
 pub(super) fn terms(word: &str) -> Vec<String> {
     let own = stem(word);

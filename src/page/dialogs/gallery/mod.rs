@@ -108,6 +108,7 @@ fn results(props: &GalleryProps, query: &str, found: &[Item]) -> Html {
         .and_then(|story| Some(nearest_to(lookup::named_system(&query, story)?, story, lang)));
     html! {
         <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
+            <div class="gallery-notes" aria-live="polite">{ for lookup::notes(&query, lang).into_iter().map(|note| html! { <p>{ note }</p> }) }</div>
             <div>{ sandbox }</div>
             <div>{ shelves(true) }</div>
             <p role="status" hidden={has_shelf && scenarios.is_empty()}>{ count }</p>

@@ -54,3 +54,20 @@ test("the search knows people's words, and offers the table of a system that it 
   await found.getByRole("button", { name: /^Will my cluster survive/ }).click();
   await expect(page.getByRole("complementary", { name: "Will my cluster survive?" })).toBeVisible();
 });
+
+test("the search finds a figure, names an absent protocol, and leads to Lamport clocks", async ({ page }) => {
+  await page.goto("./#scenario=raft/leader-crash");
+  await dialogOf(page, "Scenarios");
+  const [search, found] = [dialog(page).getByRole("searchbox"), shelf(page, "Search results")];
+  await search.fill("fig. 7");
+  await expect(found.getByRole("listitem")).toHaveText([/Figure 7/]);
+  await search.fill("chain replication");
+  await expect(found).toContainText("Quorate does not simulate chain replication. The closest scenario is “Split brain");
+  await search.fill("Lamport clocks");
+  await expect(found).toContainText("choose “Sequence”, and change “No clocks” to “Lamport clocks”");
+  await found.getByRole("button").first().click();
+  await page.getByRole("button", { name: /^Play · / }).press("PageDown");
+  await page.getByRole("button", { name: "Sequence", exact: true }).click();
+  await page.getByRole("combobox", { name: "Logical clocks" }).selectOption("Lamport clocks");
+  await expect(page.getByRole("region", { name: "Diagram" })).toContainText("Lamport clocks (heartbeats not counted).");
+});
