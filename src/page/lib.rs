@@ -29,6 +29,7 @@ mod script;
 mod setup;
 mod shell;
 mod stage;
+mod state;
 mod survive;
 mod timeline;
 mod watch;

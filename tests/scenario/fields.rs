@@ -22,7 +22,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
     }
     all!(
         id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners cluster
-        thresholds quorums as_written settings seed duration start network disk clocks logs timers_by_hand clients
+        thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
         consecutive_values faults changes interventions claims beside story stagings sweep next handout recording
     )
 }
@@ -74,6 +74,7 @@ fn samples() -> Vec<Sample> {
         ("disk", json!(2)),
         ("clocks", json!({"S5": {"drift_ppm": 100}})),
         ("logs", json!({"S5": [1, 1]})),
+        ("state", json!({"S5": {"term": 2}})),
         ("timers", json!("by-hand")),
         ("clients", json!([{"target": "S5"}])),
         ("consecutive_values", json!(true)),

@@ -33,6 +33,7 @@ mod sequence;
 mod session;
 mod sites;
 mod small_diagrams;
+mod states;
 mod stories;
 mod summaries;
 mod summary_properties;

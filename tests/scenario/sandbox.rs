@@ -1,5 +1,6 @@
 //! A live run grows with the playhead, its faults last until they are ended, and its status is true at every moment.
 
+mod present;
 mod truth;
 
 use quorate::catalogue::{PROTOCOLS, find};

@@ -75,6 +75,11 @@ fn is_own(command: &Command) -> bool {
         && (matches!(command.op, Op::Noop | Op::Clock { .. } | Op::End { .. }) || command.op.is_empty_block())
 }
 
+/// Whether an acceptor held the command when the run began.
+fn is_initial(nodes: &dyn Nodes, command: &Command) -> bool {
+    nodes.rule().topology().initial.iter().any(|node| node.accepted_command() == Some(*command))
+}
+
 impl Property for Validity {
     fn word(&self) -> &'static PropertyWord {
         &WORD
@@ -114,7 +119,8 @@ impl Property for Validity {
         let stray = proposed
             .into_iter()
             .chain(decided)
-            .find(|command| !is_own(command) && !self.was_requested(step.requested, command))?;
+            .filter(|command| !is_own(command) && !self.was_requested(step.requested, command))
+            .find(|command| !is_initial(nodes, command))?;
         let is_decided = step.decided.iter().any(|(_, entry)| entry.command == stray);
         let text = if is_decided {
             text!("{node} decided “{value}”, which no client ever submitted.")

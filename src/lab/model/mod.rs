@@ -12,6 +12,7 @@ mod figure;
 mod fingerprint;
 mod ids;
 mod index;
+mod initial;
 mod inspection;
 pub mod lang;
 #[doc(hidden)]
@@ -53,6 +54,8 @@ pub use figure::Figure;
 pub use fingerprint::Fingerprint;
 pub use ids::{NODES_MAX, NodeId, NodeSet};
 pub use index::Index;
+#[doc(hidden)]
+pub use initial::InitialNode;
 pub use inspection::{Access, Field, Gathering, Held, Inspection, Lease, Mass};
 pub use lang::{Lang, Marks, Said, Text};
 pub use lie::{Forge, Forgery, Lie};

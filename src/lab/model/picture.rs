@@ -383,6 +383,9 @@ pub struct Card {
     /// The end of the part of its log that survives a power cut, if that is not all of it.
     #[doc(hidden)]
     pub flushed: Option<super::Index>,
+    /// At a leader: each follower with its `nextIndex` and `matchIndex`.
+    #[doc(hidden)]
+    pub progress: Vec<(NodeId, super::Index, super::Index)>,
 }
 
 /// A fact on a card.

@@ -89,6 +89,11 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
         self.step(Input::Request { id, op }, turn);
     }
 
+    /// Sets the part of a given starting state that is not on disk. It is called after the node's first start only, with
+    /// the states of all nodes.
+    #[doc(hidden)]
+    fn set_initial(&mut self, _nodes: &[super::InitialNode], _turn: &mut Turn<'_, Self>) {}
+
     /// Makes the node try to lead at once. It is called after the first start of the [node that leads
     /// first](super::Topology::leader).
     fn lead(&mut self, _turn: &mut Turn<'_, Self>) {}
@@ -492,6 +497,9 @@ pub trait Durable: Clone + Debug + Default + Eq + Hash + 'static {
     type Write: Clone + Debug + 'static;
     /// Makes the disk of a node that starts a run with a log; `None` if the protocol cannot start so.
     const WITH_LOG: Option<WithLog<Self>> = None;
+    /// Stores a node's starting state, given those of all nodes. The disk already has its log.
+    #[doc(hidden)]
+    fn set_initial(&mut self, _nodes: &[super::InitialNode], _me: NodeId) {}
     /// Applies a write.
     fn apply(&mut self, write: &Self::Write);
     /// Drops what was written but not flushed. Most protocols flush every write.

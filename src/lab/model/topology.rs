@@ -1,6 +1,6 @@
 //! Where the nodes of a cluster stand, and what each is there for.
 
-use super::{Lie, NodeId, NodeSet, Phase, SpanRange, Time};
+use super::{InitialNode, Lie, NodeId, NodeSet, Phase, SpanRange, Time};
 
 /// The priority of a node that was given none.
 pub const PRIORITY_USUAL: u16 = 1;
@@ -73,6 +73,9 @@ pub struct Topology {
     /// Whether clients leave no values between their own for manual requests.
     #[doc(hidden)]
     pub consecutive_values: bool,
+    /// The starting state of every node; empty if at most the logs are given.
+    #[doc(hidden)]
+    pub initial: Vec<InitialNode>,
 }
 
 /// The parts of a [`Topology`] that a protocol acts on. Sites, latencies, clean stops and lies are the simulator's.

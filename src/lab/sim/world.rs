@@ -80,13 +80,20 @@ impl<P: Protocol> World<P> {
     pub fn new(plan: Arc<Plan>, config: Arc<P::Config>, recorder: Option<&mut Recorder>) -> Self {
         let core = Core::new(plan, P::spec_in(&config), P::RETRIES);
         let mut out = Effects::default();
-        let latest = core.plan.logs.iter().filter_map(|log| log.last().copied()).max();
+        let latest = core.plan.logs.iter().flatten().copied().max();
         let identity = |node| core.plan.rule.identity(node);
-        let disk = |node: NodeId| match (P::Durable::WITH_LOG, latest) {
-            (Some(with_log), Some(latest)) => {
-                with_log(core.plan.logs.get(identity(node).index()).map_or(&[], Vec::as_slice), latest)
+        let initial = core.plan.rule.topology().initial.clone();
+        let disk = |node: NodeId| {
+            let mut disk = match (P::Durable::WITH_LOG, latest) {
+                (Some(with_log), Some(latest)) => {
+                    with_log(core.plan.logs.get(identity(node).index()).map_or(&[], Vec::as_slice), latest)
+                }
+                (None, _) | (_, None) => P::Durable::default(),
+            };
+            if !initial.is_empty() {
+                disk.set_initial(&initial, identity(node));
             }
-            (None, _) | (_, None) => P::Durable::default(),
+            disk
         };
         let boot = |node: NodeId, out: &mut Effects<P>| Replica {
             state: P::boot(
@@ -121,6 +128,9 @@ impl<P: Protocol> World<P> {
             world.carry_out(node, recorder.as_deref_mut());
             world.stepped(node, true, recorder.as_deref_mut());
             world.tell_twin(node, recorder.as_deref_mut());
+            if !initial.is_empty() {
+                world.prompt(node, |state, turn| state.set_initial(&initial, turn), recorder.as_deref_mut());
+            }
             if world.core.plan.rule.topology().leader == Some(world.identity(node)) {
                 world.prompt(node, P::lead, recorder.as_deref_mut());
             }
@@ -483,7 +493,7 @@ impl<P: Protocol> World<P> {
     fn prompt(
         &mut self,
         node: NodeId,
-        step: fn(&mut P, &mut Turn<'_, P>),
+        step: impl FnOnce(&mut P, &mut Turn<'_, P>),
         mut recorder: Option<&mut Recorder>,
     ) {
         let (replica, mut turn) = self.turn_of(node);

@@ -11,6 +11,8 @@ crate::words::words! {
     SEQUENCE: "Sequence diagram. Use the arrow keys to navigate, and Enter to select a round, a message or an answer.";
     ROUNDS: "Rounds";
     SCROLL_TO_START: "Scroll to the start";
+    PROGRESS_OF: "What {node} knows about its followers’ logs";
+    PROGRESS_AT: "Leader {node}";
     SCROLL_TO_NOW: "Scroll to the present";
     FAULT_OF: "Time of the fault of {node}";
     ANSWER_OF: "{node} at {at}";

@@ -3,7 +3,8 @@
 use super::scorm::Lms;
 use super::signing::sign;
 use super::words;
-use crate::host::{Host, Shown, Step, storage, student};
+use crate::host::student::{self, Recorded};
+use crate::host::{Host, Shown, Step, storage};
 use crate::platform::dom;
 use crate::script::homework;
 use crate::words::say;
@@ -77,6 +78,7 @@ pub(crate) fn follow(host: &Host, is_presented: bool) {
     } else if desk.work != before.unwrap_or_else(|| Work::new(&handout)) {
         desk.keep(host);
     }
+    student::set_progress(host, &handout, (0..handout.story.len()).map(|beat| desk.recorded(beat)).collect());
     state.desk.replace(Some(Desk { handout, ..desk }));
 }
 
@@ -126,6 +128,14 @@ impl Desk {
             .for_each(|stored| work.merge(&stored));
         work.merge(&self.work);
         work
+    }
+
+    fn recorded(&self, beat: usize) -> Option<Recorded> {
+        match self.work.first_answer(beat) {
+            Some(first) => Some(Recorded::Answer(Answer::Given(first))),
+            None if self.work.is_skipped(beat) => Some(Recorded::Answer(Answer::Shown)),
+            None => self.work.is_done(beat).then_some(Recorded::Reached),
+        }
     }
 
     fn note(&mut self, session: &Session) {

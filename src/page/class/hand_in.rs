@@ -10,6 +10,7 @@ use crate::script::homework;
 use crate::words::{number, say};
 use quorate::model::Lang;
 use quorate::scenario::{STUDENT_MAX, Scenario, to_link};
+use quorate::session::Action;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -52,10 +53,17 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
     tasks.sort_by_key(|(beat, _)| *beat);
     let tasks = tasks.into_iter().map(|(beat, states)| {
         let is_done = work.is_done(beat) && !work.is_skipped(beat);
+        let question = handout.questions().find(|(own, _)| *own == beat);
+        let answer = question.and_then(|(_, question)| question.answers.get(work.first_answer(beat)?));
+        let attempt = work.attempted(&handout, beat).filter(|_| is_own);
         html! {
             <li key={beat} class={is_done.then_some("good")}>
                 { icon(if is_done { Icon::Check } else { Icon::Dash }) }
-                <span>{ host.authored(handout.story[beat].say.get(lang)) }</span>
+                <span>
+                    { host.authored(handout.story[beat].say.get(lang)) }
+                    if let Some((answer, _)) = answer { <b>{ host.authored(answer.get(lang)) }</b> }
+                    if let Some(attempt) = attempt { { reopen(props, beat, attempt) } }
+                </span>
                 <small>{ states[usize::from(is_done)].get(lang) }</small>
             </li>
         }
@@ -84,6 +92,19 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
             }
         </div>
     }
+}
+
+/// A button that returns to a goal, with the student's saved attempt.
+fn reopen(props: &BodyProps, beat: usize, attempt: Scenario) -> Html {
+    let (host, on_close) = (props.panel.host.clone(), props.on_close.clone());
+    let onclick = move |_| {
+        let handout = host.read(|session| (**session.opened()).clone());
+        host.act(Action::Open(Box::new(attempt.clone()), None));
+        host.act(Action::MadeFrom(Box::new(handout)));
+        host.act(Action::Try(beat));
+        on_close.emit(());
+    };
+    html! { <button class="text-button" type="button" {onclick}>{ words::OPEN_ATTEMPT.get(props.panel.lang) }</button> }
 }
 
 fn not_saved(lang: Lang) -> Html {
@@ -131,7 +152,7 @@ fn Name(props: &BodyProps) -> Html {
     html! {
         <form class="share" {onsubmit}>
             <p class="lead">{ if host.read(homework::handout).is_some() { words::WHO_CODES } else { words::WHO_LEAD }.get(lang) }</p>
-            if !*has_room { { not_saved(lang) } }
+            if *has_room { <p class="hint">{ words::KEEP_LINK.get(lang) }</p> } else { { not_saved(lang) } }
             <div class="note">
                 <label for={NAME}>{ words::YOUR_NAME.get(lang) }</label>
                 <input ref={input} id={NAME} class="text-box" type="text" autocomplete="off" required=true pattern=".*\\S.*" maxlength={STUDENT_MAX.to_string()} />

@@ -34,7 +34,9 @@ crate::words::words! {
     NOT_PASSED: "untested or failing";
     YOUR_CODE: "Your code";
     YOUR_LINK: "Your answers";
-    YOUR_LINK_HELP: "Submit this link to your teacher. If you make more changes, copy the link again.";
+    YOUR_LINK_HELP: "Submit this link to your teacher. If you make more changes, copy the link again. Keep a copy too, because the link restores your work in any browser.";
+    KEEP_LINK: "Browsers can delete saved work. Safari may do so after a week without a visit. To keep a copy, save your link from “Submit”.";
+    OPEN_ATTEMPT: "Open my attempt";
     REPORTED: "Your score is {score} %. It is sent to your learning platform automatically, so you do not need to submit anything.";
     NO_CREDIT: "Your learning platform opened this lesson in review or no-credit mode, so your score will not change.";
     NO_LMS: "Your score could not be sent because the learning platform is not responding. Reopen the lesson from your course, or press “Submit” and send the link to your teacher.";

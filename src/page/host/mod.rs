@@ -288,6 +288,11 @@ impl Host {
         self.inner.session.borrow_mut().clear_history();
     }
 
+    /// See [`Session::set_presented`]. The session must not be borrowed.
+    pub(super) fn set_presented(&self, is_presented: bool) {
+        self.inner.session.borrow_mut().set_presented(is_presented);
+    }
+
     /// Splits or heals the network from now on.
     pub(crate) fn part(&self, parting: Parting) {
         match self.inner.rest.get() {
@@ -380,7 +385,12 @@ impl Host {
         self.inner.rest.get().map(|rest| (rest.changes)(panel)).unwrap_or_default()
     }
 
-    /// The sentence below the headline of that table.
+    /// What a presenter has below the caption of a live run.
+    pub(crate) fn presenter(&self, panel: &PanelProps) -> Html {
+        self.inner.rest.get().map(|rest| (rest.presenter)(panel)).unwrap_or_default()
+    }
+
+    /// The sentence below the headline of a comparison.
     pub(crate) fn reason(&self, lang: Lang) -> String {
         self.inner.rest.get().map(|rest| (rest.reason)(self, lang)).unwrap_or_default()
     }
@@ -408,6 +418,11 @@ impl Host {
     /// The reader's goal; in the workbench with its sentence.
     pub(crate) fn goal(&self, panel: &PanelProps, is_bench: bool) -> Html {
         self.inner.rest.get().map(|rest| (rest.goal)(panel, is_bench)).unwrap_or_default()
+    }
+
+    /// The reader's earlier answer to the present question.
+    pub(crate) fn earlier_answer(&self, panel: &PanelProps) -> Html {
+        self.inner.rest.get().map(|rest| (rest.earlier_answer)(panel)).unwrap_or_default()
     }
 
     /// The tools for changing what the goal allows.

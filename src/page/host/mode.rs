@@ -55,10 +55,12 @@ impl Mode {
 /// What is known of the course once a script can be run.
 pub(crate) struct Course {
     is_exercise: fn(&Scenario) -> bool,
+    is_failure: fn(&Scenario) -> bool,
 }
 
 impl Functions for Course {
     const TABLE: &'static Self = &Self {
+        is_failure: quorate::course::is_failure,
         is_exercise: |scenario| {
             scenario.story.is_empty() && scenario.script().and_then(exercise_of).is_some()
         },
@@ -71,6 +73,11 @@ pub(crate) static COURSE: Late<Course> = Late::empty();
 /// Whether a scenario has code for an exercise of the course, and tells no story.
 pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
     COURSE.filled().is_some_and(|course| (course.is_exercise)(scenario))
+}
+
+/// Whether a scenario is the run in which a script has failed its test.
+pub(crate) fn is_failure(scenario: &Scenario) -> bool {
+    COURSE.filled().is_some_and(|course| (course.is_failure)(scenario))
 }
 
 /// Whether the open run is a model of a real cluster, whose table stands beside it.

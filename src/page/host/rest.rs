@@ -28,6 +28,8 @@ pub(crate) struct Rest {
     pub(crate) outcomes: fn(OutcomesProps) -> Html,
     /// Draws the table that compares the run with its original, and the list of the edits.
     pub(crate) changes: fn(&PanelProps) -> Html,
+    /// Draws what a presenter has below the caption of a live run.
+    pub(crate) presenter: fn(&PanelProps) -> Html,
     /// The sentence below the headline of that table.
     pub(crate) reason: fn(&Host, Lang) -> String,
     /// Draws the strip below a timeline.
@@ -40,6 +42,8 @@ pub(crate) struct Rest {
     pub(crate) deciding: fn(&PanelProps) -> Option<Html>,
     /// Draws the reader's goal; in the workbench with its sentence.
     pub(crate) goal: fn(&PanelProps, bool) -> Html,
+    /// Draws the reader's earlier answer to the present question.
+    pub(crate) earlier_answer: fn(&PanelProps) -> Html,
     /// Draws the tools for changing what the goal allows.
     pub(crate) tools: fn(&PanelProps, &Callback<Mode>) -> Html,
     /// Lists in words what the goal allows to be changed.

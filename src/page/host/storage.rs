@@ -3,8 +3,12 @@
 use super::mode::Mode;
 use super::{Theme, asked};
 use crate::platform::dom;
+use js_sys::{Function, Promise, Reflect};
 use quorate::model::{Lang, Time};
-use quorate::scenario::{Refusal, Scenario, from_link};
+use quorate::scenario::{Refusal, Scenario, from_link_with_any_state};
+use std::sync::atomic::{AtomicBool, Ordering};
+use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 const SESSION: &str = "quorate.session";
 const ORIGINAL: &str = "quorate.original";
@@ -13,6 +17,7 @@ const THEME: &str = "quorate.theme";
 const MODE: &str = "quorate.open";
 const PACE: &str = "quorate.pace";
 const GOALS: &str = "quorate.goals";
+const ANSWER: &str = "quorate.answer.";
 const STUDENT: &str = "quorate.student";
 const SIGNED: &str = "quorate.signed.";
 const PROBE: &str = "quorate.probe";
@@ -56,7 +61,7 @@ pub(crate) struct Kept {
 /// empty; otherwise each tab restores its own from the address.
 pub(crate) fn session() -> Option<Kept> {
     let link = get(SESSION)?;
-    let found = from_link(&link).transpose()?;
+    let found = from_link_with_any_state(&link).transpose()?;
     Some(Kept { found, made_from: get(ORIGINAL).unwrap_or_default(), link })
 }
 
@@ -134,6 +139,34 @@ pub(crate) fn keep_goal(id: &str, goal: usize) {
     }
 }
 
+/// The index of the last answer to the question with this key, outside handouts.
+pub(crate) fn answer(question: u64) -> Option<usize> {
+    get(&format!("{ANSWER}{question}"))?.parse().ok()
+}
+
+/// Stores that answer.
+pub(crate) fn keep_answer(question: u64, answer: usize) {
+    set(&format!("{ANSWER}{question}"), &answer.to_string());
+}
+
+/// Asks the browser not to evict the storage, at most once per page load. Firefox shows a prompt, so call this only after
+/// storing a student's work. Other browsers may refuse silently, so students are advised to keep a copy in any case.
+pub(crate) fn request_persistence() {
+    static IS_REQUESTED: AtomicBool = AtomicBool::new(false);
+    // The API is missing on pages that are served without HTTPS.
+    let request = || {
+        let manager = Reflect::get(&dom::window()?.navigator(), &"storage".into()).ok()?;
+        let persist: Function = Reflect::get(&manager, &"persist".into()).ok()?.dyn_into().ok()?;
+        persist.call0(&manager).ok()?.dyn_into::<Promise>().ok()
+    };
+    if !IS_REQUESTED.swap(true, Ordering::Relaxed)
+        && let Some(promise) = request()
+    {
+        // Awaiting the promise keeps a rejection out of the console.
+        spawn_local(async { _ = JsFuture::from(promise).await });
+    }
+}
+
 /// Whether the browser accepts a value as large as a short draft.
 pub(crate) fn has_room() -> bool {
     store().is_some_and(|store| {
@@ -180,7 +213,11 @@ pub(crate) fn work(key: &str) -> Option<String> {
 
 /// Stores that work, and returns whether the browser has accepted it.
 pub(crate) fn keep_work(key: &str, work: &str) -> bool {
-    store().is_some_and(|store| store.set_item(&format!("{WORK}{key}"), work).is_ok())
+    let is_stored = store().is_some_and(|store| store.set_item(&format!("{WORK}{key}"), work).is_ok());
+    if is_stored {
+        request_persistence();
+    }
+    is_stored
 }
 
 /// The student's code for an exercise.

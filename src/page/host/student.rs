@@ -3,7 +3,9 @@
 
 use super::{Host, storage};
 use quorate::scenario::Scenario;
+use quorate::session::Answer;
 use std::cell::RefCell;
+use std::rc::{Rc, Weak};
 
 /// The names that were entered since the page was loaded, the current one last. They stand in for blocked storage.
 #[derive(Default)]
@@ -43,4 +45,31 @@ pub(crate) fn owner(scenario: &Scenario) -> Option<&str> {
 /// Whether the current student's copy of a handout is open.
 pub(crate) fn is_working(host: &Host) -> bool {
     host.read(|session| host.state::<Students>().owns(session.opened()))
+}
+
+/// What counts for a question or a goal of a handout.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Recorded {
+    Answer(Answer),
+    Reached,
+}
+
+/// A handout and the record of each step of its story, for the parts of the page that do not include `class`.
+#[derive(Default)]
+struct Progress(RefCell<(Weak<Scenario>, Vec<Option<Recorded>>)>);
+
+/// Publishes the records of a handout's steps.
+pub(crate) fn set_progress(host: &Host, handout: &Rc<Scenario>, steps: Vec<Option<Recorded>>) {
+    let (known, before) = host.state::<Progress>().0.replace((Rc::downgrade(handout), steps.clone()));
+    if before != steps || known.as_ptr() != Rc::as_ptr(handout) {
+        host.refresh();
+    }
+}
+
+/// The current student's record for a step of the open handout.
+pub(crate) fn recorded(host: &Host, beat: usize) -> Option<Recorded> {
+    let progress = host.state::<Progress>();
+    let (handout, steps) = &*progress.0.borrow();
+    let is_open = host.read(|session| handout.as_ptr() == Rc::as_ptr(session.opened()));
+    steps.get(beat)?.filter(|_| is_open && is_working(host))
 }

@@ -8,7 +8,7 @@ use crate::words::START_AGAIN;
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Lang, said};
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Intent, LiveIntent, Session, Speed};
+use quorate::session::{Action, Intent, LiveIntent, Session, Speed, StateIntent};
 use yew::prelude::*;
 
 /// The speeds, relative to the normal one.
@@ -24,10 +24,15 @@ pub(crate) fn open(host: &Host, entry: &Entry) {
     host.watch();
 }
 
+/// Whether the session is a sandbox. A live run that interrupts a lesson keeps the lesson's screen instead.
+pub(crate) fn is_open(session: &Session) -> bool {
+    session.is_live() && session.interrupted().is_none()
+}
+
 /// The lists for the protocol and the number of nodes; `None` unless a listed protocol runs live.
 pub(crate) fn cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     let (entry, nodes) = host.read(|session| {
-        session.is_live().then(|| (session.scenario().entry, session.scenario().weights.len()))
+        is_open(session).then(|| (session.scenario().entry, session.scenario().weights.len()))
     })?;
     let protocol = PROTOCOLS.iter().position(|listed| listed == entry)?;
     let protocols = Vec::from_iter(PROTOCOLS.iter().map(|entry| AttrValue::from(entry.name.get(lang))));
@@ -60,18 +65,35 @@ pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
         let host = host.clone();
         move |index: usize| host.act(Action::SetSpeed(Speed::Ratio(Speed::LIVE * SPEEDS[index].0)))
     };
+    let step = if host.read(Session::is_presented) {
+        Intent::Live(LiveIntent::NextStep)
+    } else {
+        Intent::Act(Action::Step(1))
+    };
     let options = Vec::from(SPEEDS.map(|(_, name)| AttrValue::from(name)));
     html! {
         <div class="live-transport" role="group" aria-label={TRANSPORT.get(lang)}>
             <button id="live-toggle" class={classes!("btn", (!is_playing).then_some("primary"))} type="button" onclick={performs(host, Intent::Act(Action::Toggle))}>
                 { if is_playing { PAUSE } else { PLAY }.get(lang) }
             </button>
-            <button class="btn" type="button" onclick={performs(host, Intent::Act(Action::Step(1)))}>{ text!("Step").get(lang) }</button>
+            <button class="btn" type="button" onclick={performs(host, step)}>{ text!("Step").get(lang) }</button>
             <Picker label={SPEED.get(lang)} {options} {chosen} {on_pick} />
             // An embed has this button in its own bar.
             if !host.is_embedded() {
                 <button class="btn" type="button" onclick={performs(host, Intent::Live(LiveIntent::StartAgain))}>{ START_AGAIN.get(lang) }</button>
             }
+            if !is_playing && can_set_state(host) {
+                <button class="btn" type="button" onclick={performs(host, Intent::State(StateIntent::Open))}>{ text!("Set the state").get(lang) }</button>
+            }
         </div>
     }
+}
+
+/// An embed has loaded the editor only if it was given a state.
+fn can_set_state(host: &Host) -> bool {
+    host.read(|session| {
+        is_open(session)
+            && session.scenario().entry.state.is_some()
+            && (!host.is_embedded() || session.opened().has_state())
+    })
 }

@@ -4,9 +4,11 @@ quorate::model::translations!(crate::sandbox);
 
 mod controls;
 mod panel;
+mod presenter;
 
-pub(crate) use controls::{cluster_pickers, open, transport};
+pub(crate) use controls::{cluster_pickers, is_open, open, transport};
 pub(crate) use panel::panel;
+pub(crate) use presenter::presenter;
 
 use crate::host::Host;
 use quorate::session::Intent;

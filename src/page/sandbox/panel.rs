@@ -106,12 +106,14 @@ impl Contents {
             && scenario.faults.is_empty()
             && !host.is_embedded()
             && has_tour(session);
+        let step = session.live_step().map(|step| (&step.headline, &step.detail));
+        let caption = step.or(status.map(|status| (&status.headline, &status.detail)));
         Self {
-            headline: status
-                .map(|status| status.headline.get(lang).to_owned())
+            headline: caption
+                .map(|(headline, _)| headline.get(lang).to_owned())
                 .or_else(|| introduction(scenario, lang))
                 .unwrap_or_default(),
-            detail: status.map(|status| status.detail.get(lang).to_owned()).unwrap_or_default(),
+            detail: caption.map(|(_, detail)| detail.get(lang).to_owned()).unwrap_or_default(),
             hint: if session.is_full() {
                 RUN_FULL.get(lang).to_owned()
             } else if is_replaying(session) {
@@ -124,7 +126,7 @@ impl Contents {
             } else {
                 (button, Next::Try(suggestion))
             },
-            is_alarming: status.is_some_and(|status| status.facts.violation.is_some()),
+            is_alarming: step.is_none() && status.is_some_and(|status| status.facts.violation.is_some()),
         }
     }
 }
@@ -168,10 +170,13 @@ pub(crate) fn panel(props: &PanelProps) -> Html {
                 { host.changes(props) }
                 <p class="cause" aria-live="polite">{ tied(&detail) }</p>
             }
-            <div class="say-do suggestion">
-                <p>{ host.named(&hint) }</p>
-                <span class="going"><button id="go-on" class="go" type="button" hidden={name.is_empty()} {onclick}>{ host.named(&name) }</button></span>
-            </div>
+            if host.read(super::is_open) {
+                <div class="say-do suggestion">
+                    <p>{ host.named(&hint) }</p>
+                    <span class="going"><button id="go-on" class="go" type="button" hidden={name.is_empty()} {onclick}>{ host.named(&name) }</button></span>
+                </div>
+            }
+            { host.presenter(props) }
         </>
     }
 }

@@ -148,7 +148,12 @@ fn store(name: &str, code: &str, made_from: Option<&str>) -> bool {
 
 /// Stores the open code, or says once that the browser does not.
 fn keep_in_place_of(host: &Host, made_from: Option<&str>) {
-    let is_refused = open_key(host).is_some_and(|key| !store(&key, &host.read(source), made_from));
+    let is_stored = open_key(host).map(|key| store(&key, &host.read(source), made_from));
+    // Unedited code is starter code, or has a copy in the file or link that it came from.
+    if is_stored == Some(true) && made_from.is_some() {
+        storage::request_persistence();
+    }
+    let is_refused = is_stored == Some(false);
     if !host.state::<Refused>().0.replace(is_refused) && is_refused {
         host.complain(words::NOT_STORED.get(host.lang()));
     }

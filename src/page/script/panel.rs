@@ -1,7 +1,7 @@
 //! The panel with the code: the task above the editor, and below it what went wrong.
 
 use super::editor::{self, Editor};
-use super::{click, course, help, homework, source, testing, words};
+use super::{click, course, drafts, help, homework, source, testing, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps, Shown};
 use crate::platform::dom;
@@ -34,17 +34,28 @@ pub(super) fn Panel(props: &PanelProps) -> Html {
             <Editor ..props.clone() />
             <div class="code-defect" role="status">{ defect(host, lang) }</div>
             <div>{ result }</div>
+            if has_course && drafts::of(host, exercise) == Some(host.read(source)) {
+                <p class="code-backup">
+                    { words::MAY_BE_DELETED.get(lang) }{ " " }
+                    <button class="text-button" type="button" onclick={save(host, exercise)}>{ words::KEEP_COPY.get(lang) }</button>
+                </p>
+            }
             <p class="code-keys">{ keys.get(lang) }</p>
         </section>
     }
 }
 
-/// The buttons that open, save and share code.
-fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
-    let save = click(host, move |host| {
+/// A click handler that downloads the code.
+fn save(host: &Host, exercise: Option<&'static Exercise>) -> Callback<MouseEvent> {
+    click(host, move |host| {
         let name = format!("{}.js", exercise.map_or("node", |exercise| exercise.id));
         _ = dom::save_file(&name, "text/javascript", &host.read(source));
-    });
+    })
+}
+
+/// The buttons that open, save and share code.
+fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
+    let save = save(host, exercise);
     let (share, host) = (host.shows(Shown::Share), host.clone());
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();

@@ -32,6 +32,8 @@ crate::words::words! {
     OTHER_HANDOUT: "From another assignment link";
     WAS_SHARED: "This code was restored from a draft shared by all users of this browser. If it is not yours, reset the code.";
     HAS_PASSED: "Passing version";
+    MAY_BE_DELETED: "Your browser may delete this draft after a week without a visit.";
+    KEEP_COPY: "Download a copy";
     NOT_STORED: "Your code could not be saved because browser storage is full or disabled. Save it as a file instead.";
     NEEDS_NAME: "The code is read-only until you enter your name.";
     FILE_NEEDS_NAME: "Enter your name first, then open the file again.";

@@ -49,6 +49,8 @@ struct Open {
 
 impl Open {
     fn of(session: &Session, mode: Mode) -> Self {
+        // A reload must not cost a presenter the place in the lesson.
+        let session = session.interrupted().filter(|_| mode == Mode::Present).unwrap_or(session);
         let (scenario, original) = (Rc::clone(session.revision()), Rc::clone(session.origin()));
         // Elsewhere the link opens in the usual mode of the changed scenario, which may have lost its story.
         let there = if session.is_live() { Mode::Watch } else { Mode::of_link(&scenario) };

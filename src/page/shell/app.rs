@@ -225,6 +225,8 @@ impl App {
             self.host.act(Action::SetSpeed(Speed::Auto));
             self.host.act(Action::Look(Side::First));
         }
+        // The clicker of a slide deck must come to an end, which a live run does not have.
+        self.host.set_presented(mode == Mode::Present && !self.asked.embed);
         self.host.set_answers(mode != Mode::Workbench);
         (self.mode, self.veil) = (mode, Veil::None);
         dom::set_root("data-open", mode.name());
@@ -428,11 +430,16 @@ impl App {
     /// The view that tells the run; `top` takes the place of the header when the page is embedded, and `side` stands
     /// beside it.
     fn view_told(&self, ctx: &Context<Self>, top: Option<Html>, side: Option<Html>) -> Html {
+        let main = html! { <Watch panel={self.panel()} mode={self.mode} on_mode={&self.calls.mode} /> };
+        self.view_page(ctx, top.unwrap_or_else(|| self.header()), main, side)
+    }
+
+    fn view_page(&self, ctx: &Context<Self>, top: Html, main: Html, side: Option<Html>) -> Html {
         let slide = self.asked.is_slide.then_some("slide");
         html! {
             <div class={classes!("page", "watch", self.mode.name(), slide)} data-trace={self.trace()}>
-                { top.unwrap_or_else(|| self.header()) }
-                <Watch panel={self.panel()} mode={self.mode} on_mode={&self.calls.mode} />
+                { top }
+                { main }
                 { for side }
                 { self.view_over(ctx) }
             </div>

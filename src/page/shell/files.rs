@@ -7,7 +7,7 @@ use crate::platform::files;
 use crate::words::{self, say};
 use quorate::class::is_class_list;
 use quorate::history::recording::is_recording;
-use quorate::scenario::{DOCUMENT_MAX, from_json, too_large};
+use quorate::scenario::{DOCUMENT_MAX, from_json_with_any_state, too_large};
 use quorate::session::Action;
 use quorate::survive::is_cluster;
 use quorate::task::is_history;
@@ -96,7 +96,7 @@ fn read_whole(host: &Host, file: &web_sys::File) {
     files::read_text(file, move |text| {
         let lang = host.lang();
         let Some(text) = text else { return host.complain(words::UNREADABLE.get(lang)) };
-        match from_json(&text) {
+        match from_json_with_any_state(&text) {
             Ok(scenario) => host.act(Action::Open(Box::new(scenario), None)),
             Err(_) if is_cluster(&text) => drop(crate::survive::import(&host, &text)),
             Err(_) if is_history(&text) => host.judge(history),

@@ -44,7 +44,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
             host.refresh();
         }
     };
-    let is_live = host.read(Session::is_live);
+    let is_live = host.read(sandbox::is_open);
     let is_open = mode == Mode::Workbench;
     let (name, other) = match mode {
         Mode::Watch => (words::DETAILS, Mode::Workbench),

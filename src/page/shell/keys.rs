@@ -8,7 +8,7 @@ use crate::watch::{Veil, answer};
 use crate::words;
 use quorate::model::{Lang, Text, Time};
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Edit, Intent, Selection, Session, Speed};
+use quorate::session::{Action, Edit, Intent, LiveIntent, Selection, Session, Speed, StateIntent};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -67,7 +67,9 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
             _ => Asked::Nothing,
         };
     }
-    if within("input:not([type=checkbox]), textarea, select, [contenteditable]") {
+    // A clicker still works after the teacher has typed a state.
+    let is_clicker = mode == Mode::Present && key.starts_with("Page") && within(".state-main");
+    if within("input:not([type=checkbox]), textarea, select, [contenteditable]") && !is_clicker {
         return Asked::Nothing;
     }
     if target.as_ref().is_some_and(|target| scrolls(target, &key)) {
@@ -76,6 +78,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     let steers = within("[role=tab], [role=slider], summary");
     let clicks = within("button, a, summary, input, [role=button], [role=switch]");
     let tells = mode != Mode::Workbench && !host.read(Session::is_live);
+    let is_detour = mode != Mode::Workbench && host.read(|session| session.interrupted().is_some());
     match key.as_str() {
         // An embedded page stays in the mode that the surrounding page has chosen.
         "1" | "2" | "3" if host.is_embedded() => Asked::Nothing,
@@ -113,6 +116,9 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
             act(host, Action::Seek(end))
         }
         "l" if mode == Mode::Workbench => Asked::Lesson,
+        // In full screen, the browser keeps Escape to itself.
+        "l" | "L" if is_detour => act(host, Action::Revert),
+        "Escape" if is_detour && veil == Veil::None && !dom::has(".pic-popover") => act(host, Action::Revert),
         "c" => on_node(host, Edit::Crash),
         "r" => on_node(host, Edit::Recover),
         "+" | "=" => faster(host, 1.6),
@@ -129,6 +135,15 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
 
 /// Continues a presentation. Unreached goals are skipped, and after the last step the next lesson is opened.
 fn go_on(host: &Host) -> Asked {
+    if host.read(Session::is_setting_state) {
+        let is_hidden = host.read(Session::hides_answers);
+        host.perform(Intent::State(if is_hidden { StateIntent::Reveal(true) } else { StateIntent::Close }));
+        return Asked::Done;
+    }
+    if host.read(|session| session.is_live() && session.is_presented()) {
+        host.perform(Intent::Live(LiveIntent::NextStep));
+        return Asked::Done;
+    }
     // The selection belongs to the previous sentence.
     host.act(Action::Select(Selection::Nothing));
     let goal = host.read(|session| session.trial().map(|(_, trial)| trial.is_last));
@@ -171,6 +186,14 @@ fn open_next(host: &Host, next: Scenario) {
 
 /// Goes back one step. From the first step, returns to the last step of the lesson that led to this one.
 fn go_back(host: &Host) -> Asked {
+    if host.read(Session::is_setting_state) {
+        host.perform(Intent::State(StateIntent::Reveal(false)));
+        return Asked::Done;
+    }
+    if host.read(|session| session.is_live() && session.is_presented()) {
+        host.perform(Intent::Live(LiveIntent::PreviousStep));
+        return Asked::Done;
+    }
     host.act(Action::Select(Selection::Nothing));
     let previous = host.read(|session| {
         let is_at_start = session.goal().unwrap_or(session.stop()) == 0 && !session.is_edited();
@@ -234,7 +257,8 @@ const IN_WORKBENCH: [Keys; 4] = [
     (&["l"], words::lesson::KEY_LESSON),
 ];
 const IN_WATCH: [Keys; 1] = [(&["→", "←"], words::KEY_TELL)];
-const IN_PRESENT: [Keys; 2] = [IN_WATCH[0], (&[".", "q", "f"], words::KEY_PRESENT)];
+const IN_PRESENT: [Keys; 3] =
+    [IN_WATCH[0], (&["l"], words::KEY_RETURN), (&[".", "q", "f"], words::KEY_PRESENT)];
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct KeysHelpProps {

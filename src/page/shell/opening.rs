@@ -10,7 +10,9 @@ use crate::words::{self, say};
 use quorate::catalogue::PROTOCOLS;
 use quorate::class::original_of;
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{Refusal, Scenario, from_link, is_live_link, names_original, original_in, read};
+use quorate::scenario::{
+    Refusal, Scenario, from_link_with_any_state, is_live_link, names_original, original_in, read,
+};
 use quorate::session::{Action, Session, Starting};
 
 /// A scenario, and the moment at which it is opened.
@@ -37,9 +39,9 @@ fn start((scenario, at): Found, is_live: bool) -> Session {
     session
 }
 
-/// Starts a live run that has just been opened, unless reduced motion is preferred.
+/// Starts a live run that has just been opened, unless its state is being set or reduced motion is preferred.
 pub(crate) fn play_if_live(session: &mut Session) {
-    if session.is_live() && !dom::reduced_motion() {
+    if session.is_live() && !session.is_setting_state() && !dom::reduced_motion() {
         session.steer(Action::Play);
     }
 }
@@ -80,7 +82,7 @@ pub(crate) fn original() -> Option<Box<Scenario>> {
 
 /// The original of the scenario in a link, given the link to it that the browser has `kept`, which may be empty.
 fn made_from(link: &str, kept: &str) -> Option<Box<Scenario>> {
-    original_of(link, from_link(kept).ok().flatten().map(|(scenario, _)| scenario))
+    original_of(link, from_link_with_any_state(kept).ok().flatten().map(|(scenario, _)| scenario))
         .or_else(|| original_in(link)?.ok())
         .map(Box::new)
 }

@@ -22,7 +22,7 @@ pub(crate) fn part(host: &Host, parting: Parting) {
 
 /// Makes edits that are undone together.
 pub(super) fn apply(host: &Host, edits: Vec<Edit>) {
-    if host.read(Session::is_live) {
+    if host.read(Session::acts_live) {
         return host.perform(Intent::Live(LiveIntent::Act(edits)));
     }
     let gesture = host.gesture();

@@ -142,6 +142,9 @@ impl Live {
                     view: staging.map(|staging| staging.view).unwrap_or_default(),
                 }
             });
+        if let Some(step) = session.live_step() {
+            (story.event, story.shown) = (session.frame().event, step.nodes);
+        }
         // The menu of a node belongs to the scene.
         let is_asked = matches!(session.selection(), Selection::Node(_));
         if let Some(changed) = session.headlined().filter(|_| self.told && !is_asked) {
@@ -149,6 +152,9 @@ impl Live {
             // A live run keeps its view too, as the next action is made in it.
             story.view =
                 if self.view == View::Sequence || session.is_live() { self.view } else { changed.view };
+        }
+        if crate::host::mode::is_failure(session.opened()) {
+            story.view = View::Sequence;
         }
         if self.is_figure {
             // It keeps its view, and points out no nodes for a caption that it does not show.

@@ -7,6 +7,7 @@ mod liars;
 mod live;
 mod pointer;
 pub(crate) mod popover;
+pub(crate) mod progress;
 mod sentence;
 pub(crate) mod sequence;
 pub(crate) mod sites;

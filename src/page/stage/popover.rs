@@ -75,10 +75,13 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     }
 }
 
-/// The fields of a message, or the rules behind an answer.
+/// The fields of a message, the rules behind an answer, or a leader's view of its followers.
 fn contents(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Html> {
     let lab = session.lab(place.side)?;
     let run = lab.run();
+    if let Target::Node(node) = place.about {
+        return super::progress::table(host, lab, node);
+    }
     if let Target::Answer(event) = place.about {
         let rules = rules_of(run, event, lang).into_iter().map(|(sentence, source)| {
             html! { <p class="pic-why">{ explained(&host.named(&sentence), lang) }<small>{ source }</small></p> }

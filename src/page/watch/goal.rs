@@ -1,6 +1,7 @@
 //! A goal in the story: its status, and tools for changing what it allows.
 
 use crate::host::mode::Mode;
+use crate::host::student::{self, Recorded};
 use crate::host::{Host, PanelProps, Shown, storage};
 use crate::words::{self, field_text, say};
 use quorate::model::{Lang, Text};
@@ -54,6 +55,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let before =
         use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::has_goal(id, *goal)));
     let Some((goal, trial)) = found else { return html! { <div class="goal"></div> } };
+    let was_reached = *before || student::recorded(host, trial.beat) == Some(Recorded::Reached);
     let (number, all) = trial.number;
     let is_proving = host.read(quorate::session::Session::is_proving);
     let reached = trial.is_reached() && !is_proving;
@@ -98,7 +100,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         <div class={classes!("goal", reached.then_some("reached"))} role="group" aria-label={head.clone()}>
             <b role="status">{ head }</b>
             if !reached { <small class="goal-grade">{ grade.get(lang) }</small> }
-            if !trial.is_reached() && *before { <small class="goal-grade">{ words::GOAL_BEFORE.get(lang) }</small> }
+            if !trial.is_reached() && was_reached { <small class="goal-grade">{ words::GOAL_BEFORE.get(lang) }</small> }
             { for sentence }
             if !reached && hint.is_empty() { { for solve.clone() } }
             if !hint.is_empty() {

@@ -2,6 +2,7 @@
 //! larger.
 
 mod code;
+mod earlier;
 mod goal;
 mod votes;
 
@@ -16,6 +17,7 @@ use crate::stage::{Stage, ties};
 use crate::timeline::glance::Glance;
 use crate::words::{self, in_a_minute, say, title};
 pub(crate) use code::Code;
+pub(crate) use earlier::earlier_answer;
 pub(crate) use goal::{fields_words, goal, tools};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Span, Time};
@@ -170,11 +172,12 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     // In a low, wide window the words stand beside the picture.
     let is_alone = has_votes && !has_side && !host.is_embedded();
     let is_presented = *mode == Mode::Present || host.page().asked().is_slide;
-    // The diagram of an election takes the room of the timeline, until the presenter changes the run.
+    // The diagram of an election takes the room of the timeline, until the presenter changes the past.
     let is_lecture = is_alone
         && is_presented
         && seen.goal.is_none()
-        && host.read(|session| session.focused().layout().narrates_votes);
+        && !seen.has_table
+        && host.read(|session| session.interrupted().unwrap_or(session).focused().layout().narrates_votes);
     let is_inviting =
         seen.fresh && !seen.playing && *mode == Mode::Watch && !host.is_embedded() && host.read(is_first);
     // A phone shows either the timeline or the votes. It turns to those that a link or a goal is about.
@@ -190,7 +193,8 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
     };
     let is_live = host.read(Session::is_live);
-    let has_transport = is_live && !(host.is_embedded() && host.page().asked().controls == Controls::None);
+    let has_transport = host.read(sandbox::is_open)
+        && !(host.is_embedded() && host.page().asked().controls == Controls::None);
     let controls = has_transport.then(|| sandbox::transport(host, lang));
     let onfocusin = {
         let focused = Rc::clone(&focused);
@@ -259,14 +263,20 @@ fn order(session: &Session) -> Vec<usize> {
     order
 }
 
-/// Gives the answer that is shown in this place. While presenting, the run stays paused, so that the speaker
-/// decides when to continue.
+/// Gives the answer that is shown in this place. The run stays paused after a wrong answer, so that the reader can study
+/// the explanation, and while presenting, so that the speaker decides when to continue.
 pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
     let Some(answer) = host.read(order).get(place).copied() else { return };
     host.act(Action::Answer(answer));
-    if mode == Mode::Present {
+    if mode == Mode::Present || host.read(|session| session.telling(Lang::En).as_ref().is_some_and(is_wrong))
+    {
         host.act(Action::Pause);
     }
+}
+
+/// Whether the present question was given a wrong answer.
+fn is_wrong(telling: &Telling) -> bool {
+    matches!((&telling.ask, telling.answer), (Some(question), Some(Answer::Given(own))) if !question.is_right(own))
 }
 
 /// Whether an answer was right; if not, names the right one.
@@ -370,6 +380,16 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
             });
             Some((words::WATCH_IT_HAPPEN.get(lang).to_owned(), again))
         }
+        (None, None) if !seen.playing && !is_last && seen.telling.as_ref().is_some_and(is_wrong) => {
+            let (host, resumes) = (host.clone(), !seen.at_end && props.mode != Mode::Present);
+            let dismiss = Callback::from(move |_: MouseEvent| {
+                if resumes {
+                    host.act(Action::Play);
+                }
+                host.act(Action::Tell(1));
+            });
+            Some((words::GOAL_ON.get(lang).to_owned(), dismiss))
+        }
         (None, None) if seen.left => Some((words::GOAL_TRY.get(lang).to_owned(), act(Action::Tell(0)))),
         (None, None) if seen.fresh && !seen.playing => {
             let s = host.read(|session| session.telling_seconds(lang)).to_string();
@@ -425,6 +445,10 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         let name = words::WATCH_PAUSE.get(lang);
         html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
     });
+    // An audience must not see what the speaker has answered before.
+    let is_own_question = props.mode != Mode::Present
+        && headlined.is_none()
+        && seen.telling.as_ref().is_some_and(|telling| telling.ask.is_some());
     let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
     let broken = (caption.mood == view::Mood::Broken).then_some("broken");
     let past_words = (seen.playing && seen.is_past && !seen.is_proving).then_some("past");
@@ -435,6 +459,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
                 <div role="status" aria-live="polite" aria-atomic="true" aria-busy={headlined.is_some_and(|changed| changed.is_pending).to_string()}>
                     <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
+                    if is_own_question { { host.earlier_answer(&props.panel) } }
                 </div>
                 { for answers }
                 if seen.goal.is_some() && !seen.is_proving { { host.tools(&props.panel, &props.on_mode) } }

@@ -51,6 +51,7 @@ pub(crate) fn field_text(field: &str) -> Text {
         "disk" => super::FIELD_DISK,
         "clocks" => super::FIELD_CLOCKS,
         "logs" => super::FIELD_LOGS,
+        "state" => super::FIELD_STATE,
         "quorums" => super::FIELD_QUORUMS,
         "script" => super::FIELD_SCRIPT,
         _ => super::FIELD_TIMERS,

@@ -32,6 +32,9 @@ super::words! {
     GOAL_MORE: "More scenarios";
     ANSWER_RIGHT: "Correct.";
     ANSWER_WRONG: "Not quite. Correct answer: {right}.";
+    ANSWER_LAST: "Last time, you answered “{answer}”.";
+    ANSWER_FIRST: "Your first answer was “{answer}”. Only that answer counts.";
+    ANSWER_SKIPPED: "You skipped this question earlier, so it counts as unanswered.";
     ANSWER_SHOWN: "Answer: {right}.";
     GOAL_FIXED: "This goal does not allow that change. You can change {what}.";
     GOAL_FAULTS: "Swipe or tap the diagram to add a fault. Drag or resize the fault’s bar to change its timing.";
@@ -56,6 +59,7 @@ super::words! {
     FIELD_DURATION: "the run duration";
     FIELD_DISK: "the disks";
     FIELD_CLOCKS: "the clocks";
+    FIELD_STATE: "the starting state";
     FIELD_LOGS: "the initial logs";
     FIELD_QUORUMS: "the quorums";
     FIELD_TIMERS: "the manual timer setting";
@@ -65,6 +69,7 @@ super::words! {
     READING_SPEED: "Reading speed ×{n}";
     KEY_MODES: "Watch view, Details view, Present mode";
     KEY_TELL: "next or previous story step";
+    KEY_RETURN: "back to the lesson after a live action";
     KEY_PRESENT: "black screen, QR code, full screen";
     WATCH_PLAY: "Play";
     DETAILS: "Details";

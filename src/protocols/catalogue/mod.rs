@@ -7,6 +7,7 @@ mod assumptions;
 mod entry;
 mod problems;
 mod sandbox;
+mod state;
 mod systems;
 
 pub use assumptions::{Assumption, Wait};
@@ -16,6 +17,8 @@ pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
 pub use problems::{PROBLEMS, Problem};
 #[doc(hidden)]
 pub use sandbox::Sandbox;
+#[doc(hidden)]
+pub use state::{StateKind, Voters};
 pub use systems::NEAREST;
 
 use crate::check::linear::Model;
@@ -80,6 +83,9 @@ pub struct Details {
     pub fifo: bool,
     /// Whether its nodes can start with a log: see [`Durable::WITH_LOG`].
     pub takes_logs: bool,
+    /// What its starting state consists of, if it can have more than logs.
+    #[doc(hidden)]
+    pub state: Option<StateKind>,
     /// Whether its nodes can be arbiters, have priorities, or lead first.
     pub heeds: Heeds,
     /// The words under which people look for it besides its name, in any language: systems that use it, and its topics.
@@ -133,6 +139,7 @@ impl Details {
             has_agent: false,
             fifo: false,
             takes_logs: false,
+            state: None,
             heeds: Heeds::NONE,
             keywords: "",
             deciding: None,
@@ -230,6 +237,10 @@ impl Entry {
     /// the stricter model only if no lease can end by then.
     #[must_use]
     pub fn model_in(&self, settings: &Settings, plan: &Plan, end: Time) -> Option<Model> {
+        // The history lacks the writes of values that were accepted before the run.
+        if plan.rule.topology().initial.iter().any(|node| node.accepted.is_some()) {
+            return None;
+        }
         self.model_where(settings, lasts(MachineSetup::of(settings).lease, plan, end))
     }
 

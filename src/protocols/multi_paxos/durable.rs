@@ -44,10 +44,13 @@ pub enum Write {
 impl model::Durable for Durable {
     type Write = Write;
 
-    const WITH_LOG: Option<model::WithLog<Self>> = Some(|terms, latest| Self {
-        promised: Ballot::of_term(latest),
-        log: Log::of_terms(terms.iter().map(|term| Ballot::of_term(*term).into())),
-        ..Self::default()
+    const WITH_LOG: Option<model::WithLog<Self>> = Some(|rounds, latest| {
+        let mut disk = Self { promised: Ballot::of_term(latest), ..Self::default() };
+        // Round 0 stands for an empty slot.
+        for (slot, round) in Index(1).onward().zip(rounds).filter(|(_, round)| round.0 > 0) {
+            disk.hold(slot, Entry { term: Ballot::of_term(*round).into(), command: model::Command::NOOP });
+        }
+        disk
     });
 
     fn apply(&mut self, write: &Write) {

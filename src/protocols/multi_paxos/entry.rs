@@ -2,7 +2,7 @@
 
 use super::properties::Overtaken;
 use super::{ACCEPT, MultiPaxos, PREPARE, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, StateKind, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, Answered, Answers, Goals, Ground, KnownToAll, LeaderReplaced, Leads, NoGap, Point,
@@ -92,6 +92,7 @@ impl Listed for MultiPaxos {
         },
         heeds: crate::model::Heeds::NONE.with_leader(),
         model: Some(Model::Kv),
+        state: Some(StateKind::MultiPaxos),
         scenarios: scenarios![
             "multi-paxos/" in "scenarios/":
             "new-leader",

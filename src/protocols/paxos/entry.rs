@@ -1,7 +1,7 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
 use super::{ACCEPT, PREPARE, Paxos, Set};
-use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, Sandbox, StateKind, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     AGREEMENT, Agreement, Answered, Answers, ChosenStable, Contended, Decides, Goals, Ground, KnownToAll,
@@ -73,6 +73,7 @@ impl Listed for Paxos {
             }
         },
         model: Some(Model::Once),
+        state: Some(StateKind::Paxos),
         scenarios: scenarios![
             "paxos/" in "scenarios/":
             "adopts",

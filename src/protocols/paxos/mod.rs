@@ -358,6 +358,14 @@ impl Paxos {
 impl model::Durable for Durable {
     type Write = Write;
 
+    fn set_initial(&mut self, nodes: &[model::InitialNode], me: NodeId) {
+        let own = nodes[me.index()];
+        self.promised = Ballot::of_term(own.term);
+        self.accepted = own.accepted.map(|(round, _)| Ballot::of_term(round)).zip(own.accepted_command());
+        // The state does not say who used its ballots, so no proposer may use them again.
+        self.round = nodes.iter().map(|node| node.term.0).max().unwrap_or(0);
+    }
+
     fn apply(&mut self, write: &Write) {
         match *write {
             Write::Promised(ballot) => self.promised = ballot,

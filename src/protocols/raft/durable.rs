@@ -2,7 +2,7 @@
 
 use super::messages::Entries;
 use super::snapshots::Snapshot;
-use crate::model::{Durable as DurableTrait, Index, Log, NodeId, Term, WithLog};
+use crate::model::{Durable as DurableTrait, Index, InitialNode, Log, NodeId, Term, WithLog};
 use std::sync::Arc;
 
 /// The persistent state of a server (Raft, Figure 2).
@@ -48,6 +48,10 @@ impl DurableTrait for Durable {
     type Write = Write;
 
     const WITH_LOG: Option<WithLog<Self>> = Some(Self::with_log);
+
+    fn set_initial(&mut self, nodes: &[InitialNode], me: NodeId) {
+        InitialNode { term: self.term, voted_for: self.voted_for, .. } = nodes[me.index()];
+    }
 
     #[inline]
     fn apply(&mut self, write: &Write) {

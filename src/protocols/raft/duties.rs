@@ -54,6 +54,7 @@ impl Raft {
         if self.server.is_voter(turn.config)
             && turn.config.may_lead(turn.me)
             && !self.server.is_bound(turn.now)
+            && !matches!(self.role, Role::Leader(_))
         {
             turn.because(Duty::StandFirst { term: self.server.term().next() });
             self.become_candidate(turn, false);

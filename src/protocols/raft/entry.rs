@@ -3,7 +3,7 @@
 use super::properties::Explained;
 use super::spec::BackUpBy;
 use super::{COMMIT, ELECT, Raft, Set};
-use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::catalogue::{About, Details, Listed, Problem, StateKind, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, Answered, Answers, ElectionSafety, Goals, Ground, KnownToAll, LeaderAppendOnly,
@@ -115,6 +115,7 @@ impl Listed for Raft {
         },
         model: Some(Model::Kv),
         heeds: Heeds::NONE.with_arbiters().storing(COMMIT).with_priorities().with_leader(),
+        state: Some(StateKind::Raft(super::initial::voters)),
         scenarios: scenarios![
             "raft/" in "scenarios/":
             "in-both",
@@ -125,6 +126,7 @@ impl Listed for Raft {
             "disruptive-server",
             "two-leaders",
             "one-liar",
+            "figure-7",
             "figure-8",
             "change-of-weights",
             "change-by-hand",

@@ -64,14 +64,8 @@ impl Raft {
     pub(super) fn become_leader(&mut self, turn: &mut Turn<'_>) {
         let server = &mut self.server;
         let mut leader = Leader::new(server, turn.config);
-        turn.cancel_timer(Timer::Election);
-        turn.set_timer(Timer::Heartbeat, turn.config.set.heartbeat);
-        if turn.config.set.checkquorum {
-            turn.set_timer(Timer::Quorum, turn.config.election_least());
-        }
-        // A leader commits only entries of its own term by counting, so it needs one at once (§8).
-        turn.because(Why::StartTerm { term: server.term(), index: server.durable.log.last_index() + 1 });
-        leader.append(server, turn, Command::NOOP);
+        start_timers(turn);
+        leader.append_noop(server, turn);
         for to in leader.probing.iter() {
             leader.probe(server, turn, to);
         }
@@ -79,6 +73,22 @@ impl Raft {
             leader.beat_one(server, turn, to);
         }
         self.role = Role::Leader(leader);
+    }
+
+    /// Leads a term that it won before the run began. Its first heartbeats find out how far the other logs match.
+    pub(super) fn resume_leading(&mut self, turn: &mut Turn<'_>) {
+        let mut leader = Leader::new(&self.server, turn.config);
+        leader.matched[turn.me.index()] = self.server.durable.log.last_index();
+        start_timers(turn);
+        self.role = Role::Leader(leader);
+    }
+}
+
+fn start_timers(turn: &mut Turn<'_>) {
+    turn.cancel_timer(Timer::Election);
+    turn.set_timer(Timer::Heartbeat, turn.config.set.heartbeat);
+    if turn.config.set.checkquorum {
+        turn.set_timer(Timer::Quorum, turn.config.election_least());
     }
 }
 
@@ -102,6 +112,17 @@ impl Leader {
             given_up: BTreeMap::new(),
             transfer: None,
         }
+    }
+
+    /// A server with its nextIndex and matchIndex.
+    pub(super) fn progress(&self, node: NodeId) -> (NodeId, Index, Index) {
+        (node, self.next[node.index()], self.matched[node.index()])
+    }
+
+    /// A leader commits only entries of its own term by counting, so it needs one at once (§8).
+    fn append_noop(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
+        turn.because(Why::StartTerm { term: server.term(), index: server.durable.log.last_index() + 1 });
+        self.append(server, turn, Command::NOOP);
     }
 
     /// Appends a client's command, unless it is a read or a retry.
@@ -289,6 +310,10 @@ impl Leader {
     /// Sends heartbeats. Their answers may confirm that this server still leads, for the reads that wait for
     /// that.
     pub(super) fn on_heartbeat_timer(&mut self, server: &mut Server, turn: &mut Turn<'_>) -> ControlFlow<()> {
+        if server.durable.log.last_term() < server.term() {
+            // Only the leader of a starting state can still lack an entry of its term.
+            self.append_noop(server, turn);
+        }
         self.begin_round_with_heartbeat(server, turn);
         turn.because(Why::SendHeartbeats { term: server.term(), commit: server.commit });
         turn.set_timer(Timer::Heartbeat, turn.config.set.heartbeat);

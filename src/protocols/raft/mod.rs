@@ -128,6 +128,7 @@ mod durable;
 mod duties;
 pub(crate) mod entry;
 mod follower;
+mod initial;
 mod leader;
 mod members;
 mod messages;

@@ -102,6 +102,10 @@ impl Protocol for Raft {
         }
     }
 
+    fn set_initial(&mut self, nodes: &[crate::model::InitialNode], turn: &mut Turn<'_>) {
+        self.enter_initial(nodes, turn);
+    }
+
     fn lead(&mut self, turn: &mut Turn<'_>) {
         self.stand_first(turn);
     }
@@ -135,8 +139,11 @@ impl Protocol for Raft {
         layout
     }
 
-    fn card(&self, _config: &Config, _now: LocalTime, card: &mut crate::model::picture::Card) {
+    fn card(&self, config: &Config, _now: LocalTime, card: &mut crate::model::picture::Card) {
         card.voted_for = self.server.durable.voted_for;
+        if let Role::Leader(leader) = &self.role {
+            card.progress = config.others(self.server.me).map(|node| leader.progress(node)).collect();
+        }
     }
 
     fn gathering(&self, config: &Config) -> Option<Gathering> {

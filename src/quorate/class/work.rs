@@ -82,13 +82,30 @@ impl Work {
         self.answers.get(&beat) == Some(&None)
     }
 
+    /// The index of the answer that counts for the question of this beat.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first_answer(&self, beat: usize) -> Option<usize> {
+        *self.answers.get(&beat)?
+    }
+
+    /// The lesson as the attempt at the goal of this beat has changed it; `None` without a valid attempt.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn attempted(&self, lesson: &Scenario, beat: usize) -> Option<Scenario> {
+        let fields = self.attempts.get(&beat)?;
+        let (_, goal) = lesson.goals().find(|(own, _)| *own == beat)?;
+        let is_of_run = fields.keys().all(|field| EDITABLE.contains(&field.as_str()));
+        let goal = is_of_run.then(|| Goal { solution: Solution(fields.clone()), ..goal.clone() })?;
+        lesson.solved(&goal)
+    }
+
     /// The right answers and the goals reached, in percent of all.
     #[must_use]
     pub fn score(&self, handout: &Scenario) -> f64 {
-        let answered = |beat: usize| self.answers.get(&beat).copied().flatten();
         let questions = handout
             .questions()
-            .map(|(beat, question)| answered(beat).is_some_and(|own| question.is_right(own)));
+            .map(|(beat, question)| self.first_answer(beat).is_some_and(|own| question.is_right(own)));
         let marks: Vec<bool> =
             questions.chain(handout.goals().map(|(beat, _)| self.reached.contains(&beat))).collect();
         100.0 * marks.iter().filter(|mark| **mark).count() as f64 / marks.len().max(1) as f64
@@ -129,13 +146,7 @@ impl Work {
 
     /// The lesson as each attempt has changed it, with the beat of its goal; `None` if one of them is not valid.
     pub(super) fn copies(&self, lesson: &Scenario) -> Option<Vec<(Option<usize>, Scenario)>> {
-        let copy = |(beat, fields): (&usize, &Map<String, Value>)| {
-            let (_, goal) = lesson.goals().find(|(own, _)| own == beat)?;
-            let is_of_run = fields.keys().all(|field| EDITABLE.contains(&field.as_str()));
-            let goal = is_of_run.then(|| Goal { solution: Solution(fields.clone()), ..goal.clone() })?;
-            Some((Some(*beat), lesson.solved(&goal)?))
-        };
-        self.attempts.iter().map(copy).collect()
+        self.attempts.keys().map(|beat| Some((Some(*beat), self.attempted(lesson, *beat)?))).collect()
     }
 }
 

@@ -10,7 +10,7 @@ macro_rules! files {
 /// The name and the text of each file that [`INDEX`] asks for.
 pub const FILES: &[(&str, &str)] = files! {
     "base.css" "setup.css" "inspector.css" "dialogs.css" "survive.css" "script.css" "narrow.css" "picture.css"
-    "timeline.css" "scene.css" "sequence.css" "watch.css" "live.css" "present.css" "outcomes.css" "figure.css"
+    "timeline.css" "scene.css" "sequence.css" "watch.css" "live.css" "state.css" "present.css" "outcomes.css" "figure.css"
     "icon.svg" "manifest.json" "first.js" "sleep.js" "start.js" "worker.js" "embed.js" "slides.js"
 };
 

@@ -124,6 +124,10 @@ impl Scenario {
         other.changes = self.changes.iter().map(change).collect();
         other.interventions = self.interventions.iter().filter(by_asking).copied().collect();
         other.fit_lies();
+        if entry != self.entry && !other.is_runnable() {
+            // Only Multi-Paxos can start from logs that have holes or are out of order.
+            (other.logs, other.state) = Default::default();
+        }
         // Votes decide where its quorums cannot.
         let other = if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other };
         if other.quorums_meet() || !self.quorums_meet() {

@@ -5,8 +5,10 @@
 //! gallery entries are read into one or refused in a sentence that names the path and what was
 //! expected there.
 
-// It has translations of its own, so it stands before these.
+// These have their own translations, so they come before those of this module.
 pub(crate) mod exercises;
+#[doc(hidden)]
+pub mod state;
 
 crate::model::translations!(crate::scenario);
 
@@ -57,11 +59,11 @@ pub(crate) use faults::FaultEntry;
 pub(crate) use format::conditions::keep_nodes;
 #[cfg(feature = "cli")]
 pub(crate) use format::document::beyond_exec;
-#[doc(hidden)]
-pub use format::document::fill_built_in;
 pub(crate) use format::document::seed;
 pub use format::document::{EDITABLE, NODES_USUAL, fill, from_json, to_json, to_json_pretty};
 pub(crate) use format::document::{beyond_explorer, version};
+#[doc(hidden)]
+pub use format::document::{fill_built_in, from_json_with_any_state};
 pub(crate) use format::duration::{as_ms, parse_ms};
 pub(crate) use format::fence::{Fenced, unfenced};
 pub(crate) use format::json::parse;
@@ -69,7 +71,9 @@ pub use format::json::too_large;
 pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
 pub(crate) use format::link::{field as link_field, fragment_of, moment as link_moment, packed, unpacked};
 #[doc(hidden)]
-pub use format::link::{is_live_link, names_original, of_original, original_in, protocols_in};
+pub use format::link::{
+    from_link_with_any_state, is_live_link, names_original, of_original, original_in, protocols_in,
+};
 pub(crate) use format::names::fitted_names;
 pub use format::quorums::Quorums;
 pub(crate) use format::reader::{Fields, Place, clipped, excerpt};
@@ -182,6 +186,9 @@ pub struct Scenario {
     pub clocks: Vec<Clock>,
     /// The terms of the entries that each node starts with. Nodes beyond the end of the list start with none.
     pub logs: Vec<Vec<Term>>,
+    /// The rest of the starting state of the first nodes.
+    #[doc(hidden)]
+    pub state: Vec<state::NodeState>,
     /// Whether timeouts and clients' retries happen only when triggered by hand.
     pub timers_by_hand: bool,
     /// The clients and the requests that they send.
@@ -249,6 +256,7 @@ impl Scenario {
             disk: Delay::NONE,
             clocks: Vec::new(),
             logs: Vec::new(),
+            state: Vec::new(),
             timers_by_hand: false,
             clients: vec![ClientPlan::default()],
             consecutive_values: false,
@@ -325,13 +333,21 @@ impl Scenario {
     /// The conditions of the run. Disabled faults are left out.
     #[must_use]
     pub fn plan(&self) -> Plan {
-        let of_run = |votes: &Rule| self.completed(votes).with_twins(&self.twins);
+        let late = format::document::READERS.get().filter(|_| self.has_state());
+        let (logs, initial) =
+            late.map_or_else(|| (self.logs.clone(), Vec::new()), |late| (late.initial)(self));
+        let of_run = |votes: &Rule| {
+            let rule = self.completed(votes);
+            let mut topology = rule.topology().clone();
+            topology.initial.clone_from(&initial);
+            rule.with_topology(topology).with_twins(&self.twins)
+        };
         let kept = |change: &Change| Change { rule: of_run(&change.rule), ..change.clone() };
         Plan {
             network: self.network.clone(),
             disk: self.disk.clone(),
             clocks: self.clocks.clone(),
-            logs: self.logs.clone(),
+            logs,
             faults: self.faults.iter().filter(|planned| planned.enabled).map(|p| p.fault.clone()).collect(),
             interventions: self.interventions.clone(),
             changes: self.changes.iter().map(kept).collect(),

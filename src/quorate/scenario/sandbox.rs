@@ -90,6 +90,9 @@ impl Scenario {
             }
         }
         other.names.clone_from(&self.names);
+        if entry.takes_logs && entry.state.is_some() {
+            other.logs.clone_from(&self.logs);
+        }
         other.set_faults(self.fault_entries());
         Some(other)
     }
@@ -111,6 +114,18 @@ impl Scenario {
         let mut run = catalogue::open(self.entry, self.plan(), &self.settings, Time(DURATION_MAX.0));
         run.extend(until);
         run
+    }
+
+    /// Removes the faults, the manual actions or both, from both runs.
+    pub(crate) fn remove_actions(&mut self, faults: bool, manual: bool) {
+        if faults {
+            self.set_faults(Vec::new());
+            self.set_fork_faults(Vec::new());
+        }
+        if manual {
+            self.interventions.clear();
+            self.beside.iter_mut().for_each(|beside| beside.interventions.clear());
+        }
     }
 
     /// Removes the faults, repairs and manual actions after a time.

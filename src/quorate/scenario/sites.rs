@@ -52,11 +52,11 @@ impl Scenario {
         what(self.entry.heeds) || self.beside.as_ref().is_some_and(|beside| what(beside.entry.heeds))
     }
 
-    /// Whether any node has a site, a duty or a twin, or any fault a manner.
+    /// Whether any node has a site, a duty, a twin or a starting state besides its log, or any fault a manner.
     pub(crate) fn has_topology(&self) -> bool {
         let mut plain = Topology::default();
         plain.consecutive_values = self.consecutive_values;
-        *self.rule().topology() != plain || !self.twins.is_empty()
+        *self.rule().topology() != plain || !self.twins.is_empty() || !self.state.is_empty()
     }
 
     /// Whether the scenario is a model of the same cluster as another: it differs at most in what happens to it.
@@ -95,6 +95,7 @@ impl Scenario {
         let sites = &self.sites;
         self.latencies.retain(|own| own.between.iter().all(|end| sites.iter().any(|site| site.name == *end)));
         self.fit_lies();
+        self.fit_state();
         self.arbiters = self.arbiters.and(all);
         self.leader = self.leader.filter(|node| self.can_lead(*node));
         self.priorities.truncate(all.len());

@@ -44,7 +44,9 @@ impl Scenario {
     }
 
     pub(super) fn has_aliases(&self) -> bool {
-        self.vocabulary != Vocabulary::default() || self.nodes().any(|node| self.is_id_taken(node))
+        self.vocabulary != Vocabulary::default()
+            || !self.state.is_empty()
+            || self.nodes().any(|node| self.is_id_taken(node))
     }
 
     /// Whether the id of a node is the name of another, so that documents must refer to the node by name.
@@ -111,6 +113,7 @@ impl Scenario {
         {
             named.push((Value(value), name.as_str()));
         }
+        named.extend(self.given_values());
         named
     }
 

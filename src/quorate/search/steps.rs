@@ -223,6 +223,7 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
         disk: Delay::NONE,
         clocks: Vec::new(),
         logs: Vec::new(),
+        state: Vec::new(),
         timers_by_hand: true,
         clients: Vec::new(),
         interventions: hands,

@@ -61,7 +61,7 @@ impl Session {
         let focus = self.focus;
         let copies = if let Edit::Quorums(None) = edit { self.copies_with_votes() } else { None };
         let is_past =
-            |name| self.is_live() && self.frame().flights.iter().all(|flight| flight.name() != name);
+            |name| self.acts_live() && self.frame().flights.iter().all(|flight| flight.name() != name);
         let scope =
             if matches!(edit, Edit::Touch(name, _) if is_past(*name)) { Scope::Run } else { Scope::of(edit) };
         let is_made = self.edit_by(scope, gesture, |before, now| {
@@ -321,6 +321,7 @@ impl Session {
     }
 
     pub(super) fn open_as(&mut self, scenario: Scenario, at: Option<Time>, is_live: bool) {
+        self.end_detour();
         let tried = self.recorded().map(|beat| (beat, Rc::clone(&self.scenario)));
         self.stop_recording();
         self.remember();
@@ -331,5 +332,6 @@ impl Session {
         let at = at.unwrap_or(scenario.start);
         let scenario = Rc::new(scenario);
         self.take((Rc::clone(&scenario), scenario), at, is_live);
+        self.open_state_editor_if_question();
     }
 }

@@ -149,6 +149,7 @@ impl Session {
     /// there at once. During a long one the old run stays on show, if `may_stay` and it has the same protocol
     /// and size. A run that did not change is kept.
     pub(super) fn recompute(&mut self, may_stay: bool) {
+        self.update_state_editor();
         let live = self.live.as_mut().map(|live| live.restart(&self.scenario, self.playback.wanted));
         let horizon = self.live.as_ref().and_then(super::Live::horizon);
         let (first, second) = parts(live.as_ref().unwrap_or(&self.scenario));

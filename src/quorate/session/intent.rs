@@ -60,6 +60,9 @@ pub enum Intent {
     /// Opens or changes the sandbox.
     #[doc(hidden)]
     Live(super::LiveIntent),
+    /// Sets the starting state.
+    #[doc(hidden)]
+    State(super::StateIntent),
 }
 
 impl Session {
@@ -75,12 +78,16 @@ impl Session {
             self.replace_script(source)
         } else if let Intent::Arrange(change) = &intent {
             self.rearrange_with_cluster(change)
+        } else if let Intent::State(intent) = intent {
+            self.perform_state(intent);
+            Ok(())
         } else {
             self.perform_built_in(intent)
         }
     }
 
-    /// Like [`Self::perform`], but without the code for scripts and real clusters, for a page that has loaded neither.
+    /// Like [`Self::perform`], but without the code for scripts, real clusters and starting states, for a page that has
+    /// not loaded them.
     ///
     /// # Errors
     /// If a name is not one that a document could have.
@@ -100,6 +107,7 @@ impl Session {
             Intent::Set { parameter, value, gesture } => self.set(parameter, value, gesture),
             Intent::TellLast => self.when_computed(Self::tell_last),
             Intent::Live(intent) => self.perform_live(intent),
+            Intent::State(_) => self.fixed = Some("state"),
             Intent::Unpin => self.unpin(),
             Intent::Revert(edit) => self.revert(edit)?,
         }

@@ -32,6 +32,7 @@ mod parameters;
 mod playback;
 mod script;
 mod selection;
+mod state;
 #[cfg(test)]
 mod tests;
 mod told;
@@ -53,6 +54,8 @@ pub use narrator::{Answer, Telling, Trial};
 pub use original::WhatChanged;
 pub use playback::{Playback, Speed};
 pub use selection::Selection;
+#[doc(hidden)]
+pub use state::StateIntent;
 pub use variant::titled;
 
 use crate::model::{Lang, Time};
@@ -99,6 +102,9 @@ pub struct Session {
     first: Lab,
     second: Option<Lab>,
     live: Option<Live>,
+    state_editor: state::StateEditor,
+    detour: Option<live::Detour>,
+    is_presented: bool,
     /// Limits how much of a run an action computes. It never decides what is shown in the end.
     clock: Clock,
     focus: Side,
@@ -158,6 +164,9 @@ impl Session {
             first: Lab::new(first, horizon),
             second: second.map(|second| Lab::new(second, horizon)),
             live,
+            detour: None,
+            state_editor: state::StateEditor::default(),
+            is_presented: false,
             clock,
             focus: Side::First,
             playback: Playback::default(),
@@ -182,6 +191,7 @@ impl Session {
             scenario,
         };
         session.playback.wanted = session.within(at.unwrap_or(session.scenario.start));
+        session.open_state_editor_if_question();
         session
     }
 
@@ -409,12 +419,19 @@ impl Session {
                 (self.why, self.question, self.answer) = (None, Some(topic), Why::of);
                 self.explain();
             }
-            Some(Action::Write(begins)) => self.is_written = begins,
+            Some(Action::Write(begins)) => {
+                if begins {
+                    self.end_detour();
+                }
+                self.is_written = begins;
+            }
             Some(Action::Record(beat)) => self.record(beat),
             Some(Action::RecordOn(beat)) => self.record_on(beat),
             Some(Action::KeepSolution(true)) => self.keep_solution(),
             Some(Action::KeepSolution(false)) => drop(self.stop_recording()),
             Some(Action::Retell) => self.tell_afresh(),
+            Some(Action::Undo) if self.detour.is_some() && self.undo.len() <= 1 => self.end_detour(),
+            Some(Action::Revert) if self.detour.is_some() => self.end_detour(),
             Some(Action::Undo) => self.turn_back(true),
             Some(Action::Redo) => self.turn_back(false),
             Some(Action::Revert) if self.task.is_some() => self.forget_changes(),
@@ -429,6 +446,9 @@ impl Session {
     /// Carries out the actions that are needed to watch a run, and returns any other: the page loads the code
     /// for those later.
     pub fn steer(&mut self, action: Action) -> Option<Action> {
+        if !self.leave_state_editor_for(&action) {
+            return None;
+        }
         // Whoever moves the playhead has stopped watching the proof of a goal.
         if matches!(action, Action::Seek(_) | Action::SeekPast(_) | Action::Tell(..0)) && self.is_proving() {
             (self.playback.playing, self.playback.proof) = (false, None);
@@ -485,7 +505,8 @@ impl Session {
             Action::LeaveGoal => {}
             Action::Answer(choice) => {
                 let (narrator, lab) = self.narration();
-                if narrator.answer(&lab.scenario, Answer::Given(choice)) {
+                // At the end, playing would start over before the explanation is read.
+                if narrator.answer(&lab.scenario, Answer::Given(choice)) && !self.is_at_end() {
                     self.play();
                 }
             }

@@ -6,10 +6,12 @@
 crate::model::translations!(crate::status);
 
 mod facts;
+pub(crate) mod steps;
 mod suggestion;
 mod tracker;
 mod wording;
 
+pub use steps::LiveStep;
 pub use suggestion::Suggestion;
 pub(crate) use tracker::Tracker;
 pub use tracker::fill;

@@ -1,6 +1,6 @@
 //! Keeps the summary and the status of a live run, and computes them only when they can have changed.
 
-use super::{Now, Status};
+use super::{LiveStep, Now, Status};
 use crate::model::late::{Functions, Late};
 use crate::model::picture::Layout;
 use crate::scenario::Scenario;
@@ -8,10 +8,13 @@ use crate::sim::{Cluster, Frame};
 use crate::verdict::{Recent, RunSummary};
 
 /// The code that the first download of the page does without.
-struct Later(fn(&mut Tracker, &Scenario, &Layout, &dyn Cluster, &Frame) -> Option<Status>);
+struct Later {
+    follow: fn(&mut Tracker, &Scenario, &Layout, &dyn Cluster, &Frame) -> Option<Status>,
+    describe: fn(&Layout, &dyn Cluster, &Frame) -> Option<LiveStep>,
+}
 
 impl Functions for Later {
-    const TABLE: &'static Self = &Self(Tracker::follow);
+    const TABLE: &'static Self = &Self { follow: Tracker::follow, describe: super::steps::describe };
 }
 
 static LATER: Late<Later> = Late::empty();
@@ -51,7 +54,12 @@ impl Tracker {
         run: &dyn Cluster,
         frame: &Frame,
     ) -> Option<Status> {
-        LATER.get()?.0(self, scenario, layout, run, frame)
+        (LATER.get()?.follow)(self, scenario, layout, run, frame)
+    }
+
+    /// The step at a moment, if there is one.
+    pub(crate) fn step(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Option<LiveStep> {
+        (LATER.get()?.describe)(layout, run, frame)
     }
 
     /// Brings back the status that this moment had before the run grew.

@@ -210,3 +210,16 @@ export function overflows(page) {
 
 /** Switches to the other language. */
 export const switchLanguage = (page) => tool(page, /^(语言：|Language:)/);
+
+/** Makes requests for persistent storage fail from the next page load on, and returns a function that counts them. */
+export async function persistenceRequests(page) {
+  await page.addInitScript(() => {
+    window.persistenceRequests = 0;
+    if (!navigator.storage) return;
+    navigator.storage.persist = () => {
+      window.persistenceRequests += 1;
+      return Promise.reject(new TypeError("storage is disabled"));
+    };
+  });
+  return () => page.evaluate(() => window.persistenceRequests);
+}

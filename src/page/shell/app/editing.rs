@@ -23,6 +23,7 @@ impl Functions for Hosted {
         pins: crate::timeline::pins::pins,
         outcomes: crate::timeline::outcomes::outcomes,
         changes: crate::changes::table,
+        presenter: crate::sandbox::presenter,
         reason: crate::changes::reason,
         strip: crate::timeline::strip::strip,
         lone_forker: Scenario::lone_forker,
@@ -30,6 +31,7 @@ impl Functions for Hosted {
         deciding,
         goal,
         tools,
+        earlier_answer: crate::watch::earlier_answer,
         fields: fields_words,
     };
 }

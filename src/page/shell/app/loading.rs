@@ -65,7 +65,9 @@ async fn read_address(asked: Asked) -> Result<Option<Found>, Missing> {
     spawn_local(async { _ = editing::fetch().await });
     let found = read(&dom::fragment()).await?;
     editing::fetch().await?;
-    Ok(found)
+    // The editor of the starting state comes with the rest. A change of weights opens it if an invariant no longer holds.
+    let is_live = quorate::scenario::is_live_link(&dom::fragment());
+    Ok(found.filter(|(scenario, _)| scenario.state.is_empty() && !(is_live && scenario.has_state())))
 }
 
 /// Fetches what the scenario needs in which a lesson continues.

@@ -89,11 +89,13 @@ const READ_ONLY: Hosted = Hosted {
     part: |_, _| {},
     answer: |_, _| Html::default(),
     changes: |_| Html::default(),
+    presenter: |_| Html::default(),
     reason: |_, _| String::new(),
     strip: |_| None,
     lone_forker: |_| None,
     deciding: |_| None,
     goal: |_, _| Html::default(),
+    earlier_answer: |_| Html::default(),
     tools: |_, _| Html::default(),
     fields: |_, _| String::new(),
 };

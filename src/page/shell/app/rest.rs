@@ -34,9 +34,9 @@ use crate::watch::{Code, Votes};
 use crate::words::{self, say};
 use quorate::model::Lang;
 use quorate::model::late::{Functions, Late};
-use quorate::scenario::{Refusal, Scenario, is_live_link};
+use quorate::scenario::{Refusal, Scenario, from_link_with_any_state, is_live_link};
 use quorate::session::{Action, Intent, LiveIntent, Session};
-use quorate::survive::from_address;
+
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
@@ -185,6 +185,12 @@ fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
         let wait = app.address.wait(if playing { KEEP_PLAYING_MS } else { KEEP_MS });
         app.keep = Some(Timeout::new(wait, move || link.send_message(Msg::Keep)));
     }
+}
+
+/// Reads an address. Unlike the CLI, the page also opens a starting state that violates an invariant.
+fn from_address(fragment: &str) -> Result<Option<opening::Found>, Refusal> {
+    quorate::survive::from_address(fragment)
+        .or_else(|refusal| from_link_with_any_state(fragment).ok().filter(Option::is_some).ok_or(refusal))
 }
 
 /// Handles a change of the fragment in the address.
@@ -348,10 +354,17 @@ fn header(app: &App) -> (Html, Html) {
             on_theme={&calls.theme}
         />
     };
-    (status(&app.panel(), &app.searches), tools)
+    // A state that is being set has no verdict yet.
+    let status = (!host.read(Session::is_setting_state)).then(|| status(&app.panel(), &app.searches));
+    (status.unwrap_or_default(), tools)
 }
 
 fn view(app: &App, ctx: &Context<App>) -> Html {
+    let has_details = app.mode == Mode::Workbench && !app.asked.embed;
+    if app.host.read(if has_details { Session::is_blocked } else { Session::is_setting_state }) {
+        let top = if app.asked.embed { player::around(app) } else { app.header() };
+        return app.view_page(ctx, top, html! { <crate::state::StateEditor ..app.panel() /> }, None);
+    }
     let table = app.host.read(has_table).then(|| html! { <Survive ..app.panel() /> });
     let side = table.or_else(|| script::view(app.panel()).filter(|_| app.mode == Mode::Watch));
     if !app.asked.embed && app.mode == Mode::Workbench {

@@ -606,6 +606,10 @@ fn wanted(asked: Asked, nodes: usize, sequence: i32) -> (i32, i32) {
     let lanes = 78 + 26 * nodes.min(12) as i32;
     let transport = if asked.controls == Controls::None { 0 } else { 46 };
     let run = match (asked.view, asked.mode) {
+        // As in `state.css`, the answers are below the state in a narrow frame.
+        _ if dom::has(".state-main") => {
+            own(".state-sheet") + own(".votes") + if width < 800 { own(".state-answers") } else { 0 }
+        }
         (Some(View::Sequence), _) => {
             caption + stage.max(sequence.min(SEQUENCE_MAX) + own(".pic-bar") + 12) + transport
         }

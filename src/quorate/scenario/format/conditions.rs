@@ -1,12 +1,10 @@
-//! Links, clocks and first logs in documents.
+//! Links and clocks in documents.
 
 use super::form::*;
 use super::law::Law;
 use super::names::{reference, written};
-use crate::model::Term;
-use crate::scenario::{DRIFT_MAX, Found, LOG_MAX, OFFSET_MAX, TERM_MAX};
+use crate::scenario::{DRIFT_MAX, OFFSET_MAX};
 use crate::sim::{Clock, Delay, Network};
-use std::collections::BTreeMap;
 
 object! {
     /// The links.
@@ -58,53 +56,7 @@ forms! {
         };
         schema(run) => json!({ "type": "object", "additionalProperties": Law.schema(run) });
     }
-
-    /// The logs that nodes start with, by node.
-    pub(in crate::scenario) struct Logs: Vec<Vec<Term>> {
-        read(place, run) => {
-            if !run.takes_logs() {
-                return Err(refuse(place, words!("omitted, because this protocol has no log"), words!("initial logs")));
-            }
-            let logs = ByNode(Terms).read(place, run)?;
-            // All entries of a term come from the log of its leader. This implies Log Matching.
-            let mut before = BTreeMap::new();
-            for (node, log) in run.nodes().zip(&logs) {
-                for (start, term) in log.iter().enumerate().filter(|(start, term)| !log[..*start].ends_with(&[**term])) {
-                    let (earlier, other) = *before.entry(term).or_insert((&log[..start], node));
-                    if *earlier != log[..start] {
-                        let found = words!("logs for {other} and {node} that differ before term {term}", other, node, term);
-                        return Err(refuse(place, words!("consistent (if two logs contain the same term, all entries before that term \
-                             must match)"), found));
-                    }
-                }
-            }
-            Ok(logs)
-        };
-        write(logs, run) => ByNode(Terms).write(logs, run);
-        schema(run) => ByNode(Terms).schema(run);
-    }
-
-    /// A log, as the term of each entry.
-    struct Terms: Vec<Term> {
-        read(place, run) => {
-            let terms: Vec<Term> = TERMS.read(place, run)?.into_iter().map(Term).collect();
-            match terms.windows(2).find(|pair| pair[0] > pair[1]) {
-                Some(&[first, next]) => {
-                    Err(refuse(place, words!("a list of non-decreasing terms"), words!("{next} after {first}", next, first)))
-                }
-                Some(_) | None => Ok(terms),
-            }
-        };
-        write(terms, run) => TERMS.write(&terms.iter().map(|term| term.0).collect(), run);
-        schema(run) => TERMS.schema(run);
-    }
 }
-
-fn refuse(place: &Place<'_>, expected: Words, found: Words) -> Refusal {
-    Refusal { found: Found::Value(found), ..place.refuse(expected) }
-}
-
-const TERMS: List<Whole<u32>> = List(Whole(1, TERM_MAX), 0, LOG_MAX);
 
 /// The clocks that are not exact, by node.
 pub(in crate::scenario) const CLOCKS: ByNode<ClockForm> = ByNode(ClockForm);

@@ -6,7 +6,7 @@
 //! is refused by name.
 
 use super::client::ClientForm;
-use super::conditions::{CLOCKS, Logs, NetworkForm, is_wrong};
+use super::conditions::{CLOCKS, NetworkForm, is_wrong};
 use super::fault::FAULTS;
 use super::form::*;
 use super::hand::Hand;
@@ -20,6 +20,7 @@ use super::schema::{Shapes, with, with_default};
 use super::script::Source;
 use super::settings::{Flaws, OfWrites, SettingsForm};
 use super::sites::{Arbiters, FirstLeader, Latencies, Learners, Modelled, Priorities, Sites};
+use super::state::{Logs, STATES};
 use super::vocabulary::TermsForm;
 use super::votes::{ChangeForm, EqualWeights, Thresholds, WEIGHTS, has_one_copy};
 use crate::catalogue::{self, Entry, PROTOCOLS};
@@ -120,10 +121,13 @@ document! {
     "disk" [RUN]: Law => disk;
     /// Clock offset and drift, keyed by node.
     "clocks" [RUN RARE]: CLOCKS => clocks, written if run.clocks.iter().any(is_wrong);
-    /// The initial log of each node, given as the term, round or epoch of each entry. The entries are no-ops
-    /// and are not known to be committed. Every node starts in the highest term listed. The explorer ignores
-    /// this field.
+    /// The initial log of each node, given as the term, round or epoch of each entry. The entries are no-ops. Unless
+    /// `state` says otherwise, none is known to be committed, and every node starts in the highest term listed.
+    /// Multi-Paxos allows any order, and `null` for an empty slot. The explorer ignores this field.
     "logs" [RUN RARE]: Logs => logs, written if run.takes_logs() && run.logs.iter().any(|log| !log.is_empty());
+    /// The rest of the starting state in Raft or Paxos, keyed by node. It must satisfy the protocol's invariants. The
+    /// explorer ignores this field.
+    "state" [RUN]: STATES => state;
     /// Whether timers and client retries fire automatically or must be triggered manually.
     "timers" [RUN OWN EXPLORED]: Choice([("run", false), ("by-hand", true)]) => timers_by_hand;
     /// Whether clients write consecutive values (a, b, c). By default, they skip some values, which are left for manual
@@ -195,8 +199,27 @@ pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
     read(&crate::scenario::parse(text)?)
 }
 
+/// Like [`from_json`], but the starting state may violate an invariant. Such a scenario can be shown, but not run.
+///
+/// # Errors
+/// If anything else is wrong.
+pub fn from_json_with_any_state(text: &str) -> Result<Scenario, Refusal> {
+    let run = read_with_any_state(&crate::scenario::parse(text)?)?;
+    // Other protocols have no editor that could show the violation.
+    if run.entry.state.is_some() { Ok(run) } else { runnable(run) }
+}
+
 /// Reads a document from parsed JSON.
 pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
+    runnable(read_with_any_state(value)?)
+}
+
+fn runnable(run: Scenario) -> Result<Scenario, Refusal> {
+    run.check_state().map_err(|violation| violation.refusal)?;
+    Ok(run)
+}
+
+fn read_with_any_state(value: &Value) -> Result<Scenario, Refusal> {
     let fields = Place::root(value).fields(FIELDS)?;
     version(&fields.need("version"))?;
     let names = value["names"].as_array().map_or(0, Vec::len);
@@ -369,6 +392,9 @@ pub(in crate::scenario) struct Readers {
     manual_values: fn(&Value) -> Vec<String>,
     check_names: fn(&Scenario) -> Result<(), Refusal>,
     pub aliases: fn(&Scenario, crate::model::Lang) -> Vec<crate::model::Alias>,
+    /// Check and complete the starting state.
+    pub is_runnable: fn(&Scenario) -> bool,
+    pub initial: fn(&Scenario) -> crate::scenario::state::Initial,
     /// Reads the liars.
     pub liars: Reader<Vec<crate::model::NodeId>>,
     /// Reads the sites.
@@ -403,6 +429,8 @@ impl Functions for Readers {
         manual_values: super::vocabulary::manual_values,
         check_names: super::vocabulary::check,
         aliases: crate::scenario::vocabulary::aliases,
+        is_runnable: |run| run.check_state().is_ok(),
+        initial: crate::scenario::state::for_run,
         liars: super::liars::read,
         sites: super::sites::read,
         client: |place, run| ClientForm.read(place, run),

@@ -11,7 +11,7 @@
 //!
 //! A link is read as it arrives in a mail or a chat: wrapped, percent-encoded, or with punctuation after it.
 
-use super::document::READERS;
+use super::document::{READERS, from_json_with_any_state};
 use super::json::parse;
 use super::reader::clipped;
 use super::slip::is_document;
@@ -166,6 +166,21 @@ fn bare(value: &str) -> String {
 /// # Errors
 /// If the link is damaged or too large, or its scenario is unknown or invalid.
 pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+    read_link(fragment, from_json)
+}
+
+/// Like [`from_link`], but see [`from_json_with_any_state`].
+///
+/// # Errors
+/// If anything but the starting state is wrong.
+pub fn from_link_with_any_state(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+    read_link(fragment, from_json_with_any_state)
+}
+
+fn read_link(
+    fragment: &str,
+    read: fn(&str) -> Result<Scenario, Refusal>,
+) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
     if fragment.len() > LINK_MAX {
         let (kb, most) = (fragment.len() / 1024, LINK_MAX / 1024);
@@ -173,10 +188,10 @@ pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Ref
     }
     let field = |name: &str| field(fragment, name);
     let mut scenario = match (field("s"), field("json"), field("scenario")) {
-        (Some(packed), ..) => unpack(&packed)?,
-        (None, Some(document), _) => from_json(document.trim_end_matches(['.', ')', '>', '!', '?', '。']))?,
+        (Some(packed), ..) => read(&unpacked(&packed)?)?,
+        (None, Some(document), _) => read(document.trim_end_matches(['.', ')', '>', '!', '?', '。']))?,
         // An embed passes on as a name whatever does not begin like JSON, such as a document in its fence.
-        (None, None, Some(document)) if document.contains('{') => from_json(&document)?,
+        (None, None, Some(document)) if document.contains('{') => read(&document)?,
         (None, None, Some(id)) => gallery::read(&bare(&id)).ok_or_else(|| unknown(&id))?,
         (None, None, None) if is_live_link(fragment) => Scenario::sandbox(&PROTOCOLS[0]),
         (None, None, None) => return Ok(None),

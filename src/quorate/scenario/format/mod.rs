@@ -26,6 +26,7 @@ mod script;
 pub(super) mod settings;
 pub(super) mod sites;
 pub(crate) mod slip;
-mod vocabulary;
+mod state;
+pub(super) mod vocabulary;
 pub(super) mod votes;
 pub(super) mod writer;

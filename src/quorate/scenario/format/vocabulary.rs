@@ -56,7 +56,7 @@ forms! {
     }
 }
 
-fn is_value_name(name: &str) -> bool {
+pub(in crate::scenario) fn is_value_name(name: &str) -> bool {
     (1..=NAME_MAX).contains(&name.chars().count())
         && super::names::is_plain(name, "=")
         && Names::ids(name).next().is_none()

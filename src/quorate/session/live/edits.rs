@@ -28,6 +28,10 @@ pub enum LiveIntent {
     Act(Vec<Edit>),
     /// See [`Session::suspend`].
     Suspend(bool),
+    /// Goes to the next [step](crate::status::LiveStep).
+    NextStep,
+    /// Goes to the previous step. From the action that interrupted a lesson, it returns to that lesson.
+    PreviousStep,
 }
 
 impl Session {
@@ -38,17 +42,24 @@ impl Session {
             LiveIntent::Protocol(other) => {
                 let is_touched = self.scenario.weights != entry.sandbox.weights
                     || !self.scenario.faults.is_empty()
+                    || self.scenario.has_state()
                     || self.is_edited();
                 let carried = self.scenario().carried_to(other).filter(|_| is_touched);
                 let at = carried.as_ref().filter(|carried| !carried.faults.is_empty()).map(|_| self.wanted());
+                let is_setting_state = self.is_setting_state();
                 self.open_as(Scenario::sandbox(other), None, true);
+                self.state_editor.is_open = is_setting_state && other.state.is_some();
                 if let Some(carried) = carried {
                     // It is an edit of that sandbox, so that it counts as the user's work.
                     self.playback.wanted = at.unwrap_or_default();
                     self.show(Rc::new(carried));
                 }
             }
-            LiveIntent::Nodes(count) if self.is_edited() && entry.sandbox.is_symmetric => {
+            LiveIntent::Nodes(count)
+                if self.is_edited() && entry.sandbox.is_symmetric
+                    || self.is_setting_state()
+                    || self.scenario.has_state() =>
+            {
                 self.edit(&Edit::Nodes(count), None)
             }
             LiveIntent::Nodes(count) => {
@@ -73,26 +84,26 @@ impl Session {
                 });
             }
             LiveIntent::Suspend(begins) => self.suspend(begins),
+            LiveIntent::NextStep => self.step_live(true),
+            LiveIntent::PreviousStep => self.step_live(false),
         }
     }
 
     fn start_again(&mut self) {
         let mut fresh = Scenario::clone(&self.scenario);
-        if self.may_edit("faults") {
-            fresh.set_faults(Vec::new());
-            fresh.set_fork_faults(Vec::new());
-        }
-        if self.may_edit("by_hand") {
-            fresh.interventions.clear();
-            fresh.beside.iter_mut().for_each(|beside| beside.interventions.clear());
-        }
-        self.live
-            .iter_mut()
-            .for_each(|live| (live.baseline, live.reached, live.opened_at) = (None, Time(0), Time(0)));
+        fresh.remove_actions(self.may_edit("faults"), self.may_edit("by_hand"));
         if fresh != *self.scenario {
             self.remember();
             let is_opened = fresh.unsaid() == self.opened.unsaid();
             self.scenario = if is_opened { Rc::clone(&self.opened) } else { Rc::new(fresh) };
+        }
+        self.rewind();
+    }
+
+    /// Goes back to time zero, and forgets how far a live run has been played.
+    pub(in crate::session) fn rewind(&mut self) {
+        if let Some(live) = &mut self.live {
+            (live.baseline, live.reached, live.opened_at) = (None, Time(0), Time(0));
         }
         (self.playback.wanted, self.selection) = (Time(0), Selection::Nothing);
         self.recompute(false);
@@ -101,10 +112,14 @@ impl Session {
     /// Completes an edit of a live session that has been accepted.
     pub(in crate::session) fn live_edit(&mut self, scope: Scope, mut edited: Scenario) -> Scenario {
         let now = self.playback.wanted;
+        if scope == Scope::Now && !self.is_live() && self.acts_live() {
+            edited = self.begin_detour(edited);
+        }
         let Some(live) = &mut self.live else { return edited };
         // The time played is no part of the edit.
         edited.duration = self.scenario.duration;
-        if scope == Scope::Words {
+        // In the editor of the starting state, there is no run to compare.
+        if scope == Scope::Words || self.state_editor.is_open {
             return edited;
         }
         if scope != Scope::Now {
@@ -117,6 +132,9 @@ impl Session {
         }
         (live.baseline, live.reached) = (None, now);
         self.playback.playing |= std::mem::take(&mut live.is_suspended);
+        // An audience predicts what follows before it sees it.
+        self.playback.playing &= !self.is_presented;
+        self.detour.iter_mut().for_each(|detour| detour.since = detour.since.min(now));
         let forgotten = changed(&edited, Some(self.focus), false, |scenario| {
             let (faults, actions) = (scenario.fault_entries(), scenario.interventions.clone());
             scenario.forget_after(now);

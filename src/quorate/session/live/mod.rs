@@ -4,8 +4,10 @@
 //! copy that ends a little after the latest moment played. That copy is updated whenever the run stops or is edited.
 
 mod edits;
+mod present;
 
 pub use edits::LiveIntent;
+pub(super) use present::Detour;
 
 use super::compute::FIRST_SLICES;
 use super::playback::passed;
@@ -13,7 +15,7 @@ use super::{Lab, Selection, Session, Side, Speed, parts};
 use crate::model::{Notice, Span, Time};
 use crate::scenario::{DURATION_LEAST, DURATION_MAX, FAULTS_MAX, INTERVENTIONS_MAX, Scenario, TOLD_MAX};
 use crate::sim::{Moment, Progress};
-use crate::status::{State, Status, Tracker};
+use crate::status::{LiveStep, State, Status, Tracker};
 use crate::verdict::RunSummary;
 use std::rc::Rc;
 
@@ -41,6 +43,8 @@ pub(super) struct Live {
     /// Whether the run is stopped for a menu, a dialog or a what-if, and not because the user has paused it.
     is_suspended: bool,
     pub(super) tracker: Tracker,
+    /// The step at which a presented run waits.
+    step: Option<LiveStep>,
     /// The wall time for which the status has been played, in ms at the normal speed.
     status_ms: f64,
     /// Whether the run waits until the status has been read.
@@ -56,6 +60,7 @@ impl Live {
             baseline: None,
             is_suspended: false,
             tracker: Tracker::default(),
+            step: None,
             status_ms: 0.0,
             is_waiting: false,
         }
@@ -277,6 +282,8 @@ impl Session {
     pub(super) fn update_status(&mut self) -> Option<Status> {
         let lab = self.second.as_ref().filter(|_| self.focus == Side::Second).unwrap_or(&self.first);
         let live = self.live.as_mut().filter(|_| lab.computing().is_none())?;
+        let is_stepping = self.is_presented && !self.playback.playing && live.baseline.is_none();
+        live.step = is_stepping.then(|| Tracker::step(lab.layout(), lab.run(), lab.frame())).flatten();
         let had_status = live.tracker.status().is_some();
         let previous = live.tracker.update(&lab.scenario, lab.layout(), lab.run(), lab.frame());
         if had_status && previous.is_none() {

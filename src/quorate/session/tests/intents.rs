@@ -31,6 +31,7 @@ fn samples() -> Vec<Intent> {
         Intent::MoveIntervention { place: 0, hand, by: 10_000, is_step: false, gesture: 1 },
         Intent::Set { parameter: Parameter::Start(0), value: 250_000, gesture: None },
         Intent::Unpin,
+        Intent::State(crate::session::StateIntent::Entry(NodeId(0), 0, crate::model::Term(1))),
         Intent::Live(LiveIntent::Act(vec![Edit::Crash(NodeId(1))])),
     ]
 }
@@ -54,6 +55,7 @@ const fn restricted(intent: &Intent) -> Restricted {
         // It needs an earlier edit, so `tests/scenario/what_changed.rs` has its cases.
         Intent::Revert(_) => Restricted::Refused,
         Intent::TellLast => panic!("it only moves the playhead"),
+        Intent::State(_) => Restricted::Needs("logs"),
         Intent::Unpin => Restricted::Needs("thresholds"),
         Intent::MoveIntervention { .. } => Restricted::Needs("by_hand"),
         Intent::Rename(..) | Intent::Arrange(_) | Intent::SetScript(_) => Restricted::Refused,

@@ -6,7 +6,7 @@ import { inflateRawSync } from "node:zlib";
 import { unzipSync } from "fflate";
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { alert, linkTo, open } from "../../support/steps.mjs";
+import { alert, linkTo, open, persistenceRequests } from "../../support/steps.mjs";
 
 const LESSON = {
   version: 1,
@@ -45,6 +45,7 @@ async function sign(page, link, name) {
 async function work(page, answer, nodes) {
   await page.getByRole("button", { name: /^Play · / }).press("PageDown");
   await button(page, answer).click();
+  if (answer === "Yes") await button(page, "Continue the lesson").click();
   await expect(page.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
   await expect(button(page, "Show a solution")).toHaveCount(0);
   for (let node = 0; node < nodes; node += 1) await page.getByRole("button", { name: /^Remove a vote from / }).nth(node).click();
@@ -141,6 +142,58 @@ test("answers belong to their student, and viewing a submission stores nothing",
   await dialog(other).getByRole("textbox", { name: "Your name" }).fill("Ann");
   await button(dialog(other), "Begin").click();
   expect(await handIn(other, "reached"), "Ann continues on another computer").toBe(ann);
+});
+
+test("a returning student sees the answer that counts and their attempt, and the next student does not", async ({ page, visitor }) => {
+  const link = await handOut(page);
+  const student = await visitor();
+  const requests = await persistenceRequests(student);
+  const ask = () => student.getByRole("button", { name: /^Play · / }).press("PageDown");
+  await sign(student, link, "Ann");
+  expect(await requests()).toBe(0);
+  await work(student, "Yes", 3);
+  const ann = await handIn(student, "reached");
+  expect(await requests()).toBe(1);
+
+  await student.goto("about:blank");
+  await sign(student, link, "Ann");
+  await ask();
+  await expect(student.getByText("Your first answer was “Yes”. Only that answer counts.")).toBeVisible();
+  await button(student, "No").click();
+  await expect(student.getByText("✓ already reached")).toBeVisible();
+  await handIn(student, "reached");
+  await expect(dialog(student).getByRole("listitem").first()).toContainText("Yes");
+  await button(dialog(student), "Open my attempt").click();
+  await expect(student.getByRole("heading", { name: "Goal reached!" })).toBeVisible();
+  expect(await handIn(student, "reached")).toBe(ann);
+
+  await student.keyboard.press("Escape");
+  await sign(student, link, "Bob");
+  await ask();
+  await expect(button(student, "Yes")).toBeVisible();
+  await expect(student.getByText(/Your first answer|Last time/)).toHaveCount(0);
+});
+
+test("a wrong answer waits for the reader, and is recalled on the next visit unless the lesson is presented", async ({ page }) => {
+  const requests = await persistenceRequests(page);
+  const ask = async (mode) => {
+    await page.goto("about:blank");
+    await open(page, `${linkTo(LESSON)}&open=${mode}`);
+    await page.keyboard.press("PageDown");
+    await expect(button(page, "Yes")).toBeVisible();
+  };
+  await ask("watch");
+  await button(page, "Yes").press("Enter");
+  await expect(button(page, "Continue the lesson")).toBeFocused();
+  await expect(button(page, "Pause")).toHaveCount(0);
+  await expect(page.getByText("Not quite. Correct answer: No.")).toBeVisible();
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
+  expect(await requests(), "a visitor is not prompted").toBe(0);
+  await ask("watch");
+  await expect(page.getByText("Last time, you answered “Yes”.")).toBeVisible();
+  await ask("present");
+  await expect(page.getByText("Last time")).toHaveCount(0);
 });
 
 test("a student is warned if answers cannot be stored, and can still submit them", async ({ page, visitor }) => {

@@ -47,3 +47,33 @@ test("Present mode shows terms and votes in a run without a story", async ({ pag
   await page.keyboard.press("End");
   await expect(node(page, "S2")).toHaveAccessibleName(/vote: S\d$/);
 });
+
+test("a live question keeps the layout, goes vote by vote, and returns to the lesson", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await page.goto("./#scenario=raft/first-election&open=present");
+  await traceOf(page);
+  const [caption, diagram] = [page.locator(".say h2"), page.locator(".pic-field")];
+  for (let step = 0; step < 12; step += 1) await page.keyboard.press("PageDown");
+  await expect(caption).toHaveText(/^Each heartbeat/);
+  const box = await diagram.boundingBox();
+  await node(page, "S4").click();
+  await expect(page.getByRole("row", { name: "matchIndex 2 2 2 2" })).toBeVisible();
+  await page.getByRole("button", { name: "Crash", exact: true }).click();
+  await expect(caption).toHaveText("S4 crashes.");
+  const captions = [await caption.textContent()];
+  while (!captions.at(-1).includes("becomes the leader")) {
+    await expect(page.locator(".node.up.leads, .changes-table, .follower-progress")).toHaveCount(0);
+    await page.keyboard.press("PageDown");
+    await expect(caption).not.toHaveText(captions.at(-1));
+    captions.push(await caption.textContent());
+    expect(await diagram.boundingBox()).toEqual(box);
+  }
+  expect(captions.filter((text) => /votes for S\d/.test(text))).toHaveLength(3);
+  await expect(page.getByRole("row", { name: "matchIndex 0 0 0 0" })).toBeInViewport();
+  await page.keyboard.press("PageUp");
+  await expect(caption).toHaveText(captions.at(-2));
+  await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeInViewport();
+  await page.keyboard.press("l");
+  await expect(caption).toHaveText(/^Each heartbeat/);
+  await expect(node(page, "S4")).toHaveAccessibleName(/leader/);
+});

@@ -1,0 +1,42 @@
+//! What a presenter has below the caption of a live run: the buttons of an interrupted lesson, and the leader's card.
+
+use super::performs;
+use crate::host::PanelProps;
+use crate::platform::dom;
+use crate::stage::progress;
+use crate::words::{BACK_TO_LESSON, WATCH_BACK, WATCH_NEXT};
+use quorate::model::NodeId;
+use quorate::session::{Action, Intent, LiveIntent, Session};
+use quorate::sim::Health;
+use yew::prelude::*;
+
+/// The leader that takes part in the present step, or else the latest one.
+fn leader(session: &Session) -> Option<NodeId> {
+    let involved = session.live_step().map(|step| step.nodes).unwrap_or_default();
+    let leaders = session.frame().nodes.iter().filter(|node| node.leads && node.health != Health::Crashed);
+    let leader = leaders.max_by_key(|node| (involved.contains(node.id), node.epoch))?;
+    (session.is_presented() && session.what_changed().is_none()).then_some(leader.id)
+}
+
+pub(crate) fn presenter(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+    let lang = *lang;
+    let card = host.read(|session| progress::table(host, session.focused(), leader(session)?));
+    if host.read(super::is_open) {
+        return card.unwrap_or_default();
+    }
+    let to_lesson = performs(host, Intent::Act(Action::Revert)).reform(|event| {
+        // This button goes.
+        dom::focus_soon("go-on".to_owned());
+        event
+    });
+    html! {
+        <div class="detour-do">
+            <span class="going">
+                <button class="btn" type="button" onclick={performs(host, Intent::Live(LiveIntent::PreviousStep))}>{ WATCH_BACK.get(lang) }</button>
+                <button id="go-on" class="go" type="button" onclick={performs(host, Intent::Live(LiveIntent::NextStep))}>{ WATCH_NEXT.get(lang) }</button>
+                <button class="btn" type="button" aria-keyshortcuts="L" onclick={to_lesson}>{ BACK_TO_LESSON.get(lang) }<kbd class="not-phone" aria-hidden="true">{ "L" }</kbd></button>
+            </span>
+            { card }
+        </div>
+    }
+}

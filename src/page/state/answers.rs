@@ -1,0 +1,117 @@
+//! The panel beside the state: what follows from it or which invariant it violates, and the way back to the run.
+
+use super::Editor;
+use crate::platform::dom;
+use quorate::catalogue::StateKind;
+use quorate::model::said;
+use quorate::scenario::Words;
+use quorate::scenario::state::Election;
+use quorate::session::{Action, Session, StateIntent};
+use yew::prelude::*;
+
+pub(super) fn panel(editor: &Editor) -> Html {
+    let (host, lang) = (&editor.host, editor.lang);
+    let named = |words: &Words| host.named(words.get(lang));
+    let (headline, details, note) = match editor.answers() {
+        None => (question(editor), Vec::new(), ""),
+        Some(Ok(answers)) => (
+            named(&answers.headline),
+            answers.details.iter().map(named).collect(),
+            text!("The state passes the invariant checks. This does not prove that a run can reach it.")
+                .get(lang),
+        ),
+        Some(Err(violation)) => (
+            text!("This state violates an invariant.").get(lang).to_owned(),
+            vec![violation.invariant.get(lang).to_owned(), named(&violation.detail)],
+            text!("It cannot be run. Change a marked cell to continue.").get(lang),
+        ),
+    };
+    let elections = editor
+        .answers()
+        .into_iter()
+        .flatten()
+        .map(|answers| &answers.elections[..])
+        .find(|all| !all.is_empty());
+    let is_violated = matches!(editor.answers(), Some(Err(_)));
+    html! {
+        <section class={classes!("state-answers", is_violated.then_some("broken"))} aria-label={text!("Answers").get(lang)}>
+            <div role="status" aria-atomic="true">
+                <h2>{ headline }</h2>
+                for detail in details { <p>{ detail }</p> }
+            </div>
+            if let Some(elections) = elections { { table(editor, elections) } }
+            <p class="state-note">{ note }</p>
+            { buttons(editor, is_violated) }
+        </section>
+    }
+}
+
+/// The heading while the answers are hidden. It must not depend on them.
+fn question(editor: &Editor) -> String {
+    match editor.scenario().entry.state {
+        Some(StateKind::Raft(_)) => {
+            said!(editor.lang, "Is this state possible? Who can win, and which entries are safe?")
+        }
+        Some(StateKind::Paxos) => {
+            said!(editor.lang, "Is this state possible? What is chosen, and what can a new ballot propose?")
+        }
+        Some(StateKind::MultiPaxos) | None => said!(editor.lang, "Are these logs possible?"),
+    }
+}
+
+/// A row for each candidate, with the servers that would vote for it.
+fn table(editor: &Editor, elections: &[Election]) -> Html {
+    let (host, lang) = (&editor.host, editor.lang);
+    let row = |election: &Election| {
+        let (votes, needed) = election.tally;
+        let result = match election.is_won {
+            true => said!(lang, "{votes}, wins", votes),
+            false => said!(lang, "{votes}, needs {needed}", votes, needed),
+        };
+        html! {
+            <tr class={election.is_won.then_some("won")}>
+                <th scope="row">{ host.name(election.candidate) }</th>
+                <td>{ host.listed(election.voters, lang) }</td>
+                <td>{ result }</td>
+            </tr>
+        }
+    };
+    let headings = [text!("Candidate"), text!("Voters in a new term"), text!("Votes")];
+    html! {
+        <div class="state-elections">
+            <table>
+                <thead><tr>for heading in headings { <th scope="col">{ heading.get(lang) }</th> }</tr></thead>
+                <tbody>for election in elections { { row(election) } }</tbody>
+            </table>
+            <p class="state-note">{ text!("A server refuses if its own log ends in a later term, or in the same term and is longer.").get(lang) }</p>
+        </div>
+    }
+}
+
+fn buttons(editor: &Editor, is_violated: bool) -> Html {
+    let (lang, is_hidden) = (editor.lang, editor.hides_answers);
+    let leaves = |plays: bool| {
+        let editor = editor.clone();
+        move |_| {
+            if plays {
+                editor.host.act(Action::Play)
+            } else {
+                editor.perform(StateIntent::Close)
+            }
+            dom::focus_soon("live-toggle".to_owned());
+        }
+    };
+    let reveal = if is_hidden { text!("Reveal the answers") } else { text!("Hide the answers") };
+    html! {
+        <div class="state-going">
+            if editor.host.read(Session::is_presented) {
+                <button class={classes!("btn", is_hidden.then_some("primary"))} type="button" onclick={editor.performs(StateIntent::Reveal(is_hidden))}>{ reveal.get(lang) }</button>
+            }
+            // A disabled button would give the answer away.
+            if !is_hidden {
+                <button class="btn" type="button" disabled={is_violated} onclick={leaves(false)}>{ text!("Show the cluster").get(lang) }</button>
+                <button class="btn primary" type="button" disabled={is_violated} onclick={leaves(true)}>{ text!("Run from this state").get(lang) }</button>
+            }
+        </div>
+    }
+}

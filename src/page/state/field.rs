@@ -1,0 +1,85 @@
+//! A cell of the state that can be typed in.
+
+use super::Editor;
+use quorate::model::{ArgKind, NodeId};
+use quorate::scenario::Words;
+use quorate::scenario::state::Cell;
+use quorate::session::StateIntent;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct FieldProps {
+    pub editor: Editor,
+    pub node: NodeId,
+    pub cell: Cell,
+    pub label: String,
+    pub value: String,
+    /// Turns a text into its edit, or says why it is refused.
+    pub read: Callback<String, Result<StateIntent, Words>>,
+    /// The value that applies while the cell is empty.
+    #[prop_or_default]
+    pub default: String,
+    /// The term or ballot whose colour it has; 0 for none.
+    #[prop_or_default]
+    pub term: u32,
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
+    #[prop_or(true)]
+    pub is_tab_stop: bool,
+}
+
+/// Every valid text takes effect at once. A refused one stays, with its reason, until the cell is left.
+#[component]
+pub(super) fn Field(props: &FieldProps) -> Html {
+    let FieldProps { editor, node, cell, .. } = props;
+    let (element, typed) = (use_node_ref(), use_state_eq(|| None::<String>));
+    {
+        let typed = typed.clone();
+        use_effect_with(props.value.clone(), move |_| typed.set(None));
+    }
+    let oninput = {
+        let (props, typed) = (props.clone(), typed.clone());
+        move |event: InputEvent| {
+            let text = event.target_unchecked_into::<HtmlInputElement>().value();
+            let result = props.read.emit(text.trim().to_owned()).map(|intent| props.editor.perform(intent));
+            typed.set(Some(text));
+            let lang = props.editor.lang;
+            props
+                .editor
+                .on_error
+                .emit(result.err().map(|why| [&props.label, lang.marks().colon, why.get(lang)].concat()));
+        }
+    };
+    let onblur = {
+        let (on_error, typed) = (editor.on_error.clone(), typed.clone());
+        move |_| {
+            typed.set(None);
+            on_error.emit(None);
+        }
+    };
+    // As in a spreadsheet, typing replaces the contents.
+    let select = {
+        let element = element.clone();
+        Callback::from(move |()| element.cast::<HtmlInputElement>().iter().for_each(HtmlInputElement::select))
+    };
+    let class = classes!(
+        "state-cell",
+        (props.term > 0).then(|| format!("filled hue-{}", quorate::view::hue(ArgKind::Number, props.term))),
+        editor.is_settled(*node, *cell).then_some("settled"),
+    );
+    let field = if matches!(cell, Cell::Entry(_)) { "logs" } else { "state" };
+    html! {
+        <input
+            ref={element} id={props.id.clone()} {class} type="text" size="1" autocomplete="off" spellcheck="false"
+            inputmode={(*cell != Cell::Value).then_some("numeric")}
+            tabindex={(!props.is_tab_stop).then_some("-1")}
+            readonly={!editor.may_edit(field)}
+            aria-label={props.label.clone()}
+            aria-invalid={editor.is_offending(*node, *cell).then_some("true")}
+            placeholder={props.default.clone()}
+            value={(*typed).clone().unwrap_or_else(|| props.value.clone())}
+            {oninput} {onblur} onfocus={select.reform(drop)} onclick={select.reform(drop)}
+        />
+    }
+}

@@ -1,0 +1,116 @@
+//! The logs as a grid of cells, with buttons that change the selected one.
+
+use super::Editor;
+use super::field::Field;
+use crate::platform::dom;
+use quorate::catalogue::StateKind;
+use quorate::model::{NodeId, Term, said};
+use quorate::scenario::state::{Cell, HOLE, parse_entry};
+use quorate::scenario::{LOG_MAX, Scenario, TERM_MAX};
+use quorate::session::StateIntent;
+use yew::prelude::*;
+
+const COLUMNS_LEAST: usize = 6;
+
+fn entry(scenario: &Scenario, node: NodeId, position: usize) -> Term {
+    scenario.logs.get(node.index()).and_then(|log| log.get(position)).copied().unwrap_or(HOLE)
+}
+
+fn cell_id(row: usize, position: usize) -> String {
+    format!("entry-{row}-{position}")
+}
+
+fn label(editor: &Editor, node: NodeId, position: usize) -> String {
+    said!(editor.lang, "{node}, index {index}", node = editor.host.name(node), index = position + 1)
+}
+
+/// Moves the focus to a neighbouring cell. Space and Enter allow typing a table row by row.
+fn navigate(event: &KeyboardEvent, row: usize, position: usize) {
+    let (row, position) = match event.key().as_str() {
+        _ if event.alt_key() || event.is_composing() => return,
+        "ArrowLeft" => (row, position.saturating_sub(1)),
+        "ArrowRight" | " " => (row, position + 1),
+        "ArrowUp" => (row.saturating_sub(1), position),
+        "ArrowDown" => (row + 1, position),
+        "Enter" | "/" => (row + 1, 0),
+        _ => return,
+    };
+    event.prevent_default();
+    dom::focus(&format!("#{}", cell_id(row, position)));
+}
+
+#[component]
+pub(super) fn Logs(editor: &Editor) -> Html {
+    let (scenario, lang) = (editor.scenario(), editor.lang);
+    let focused = use_state_eq(|| (NodeId(0), 0));
+    let selected =
+        Some(*focused).filter(|(node, _)| node.index() < scenario.weights.len()).unwrap_or((NodeId(0), 0));
+    // There is always an empty column to move on to.
+    let columns = (scenario.logs.iter().map(Vec::len).fold(selected.1 + 1, usize::max) + 1)
+        .clamp(COLUMNS_LEAST, LOG_MAX);
+    let cell = |node: NodeId, position: usize| {
+        let (term, focused, is_selected) =
+            (entry(scenario, node, position), focused.clone(), selected == (node, position));
+        let read =
+            Callback::from(move |text: String| Ok(StateIntent::Entry(node, position, parse_entry(&text)?)));
+        html! {
+            <td class={is_selected.then_some("selected")} onfocusin={move |_| focused.set((node, position))}
+                onkeydown={move |event| navigate(&event, node.index(), position)}>
+                <Field editor={editor.clone()} {node} cell={Cell::Entry(position)} id={cell_id(node.index(), position)}
+                    label={label(editor, node, position)} value={if term == HOLE { String::new() } else { term.to_string() }}
+                    term={term.0} is_tab_stop={is_selected} {read} />
+            </td>
+        }
+    };
+    let (caption, settled) = match scenario.entry.state {
+        Some(StateKind::MultiPaxos) => (text!("Logs: the ballot accepted in each slot"), text!("chosen")),
+        Some(StateKind::Raft(_) | StateKind::Paxos) | None => {
+            (text!("Logs: the term of each entry"), text!("safe"))
+        }
+    };
+    let has_settled = matches!(editor.answers(), Some(Ok(answers)) if !answers.settled.is_empty());
+    html! {
+        <div class="state-logs">
+            <p class="state-caption"><span id="state-logs">{ caption.get(lang) }</span>
+                if has_settled { <span class="state-key">{ settled.get(lang) }</span> }
+            </p>
+            <div class="state-scroll">
+                <table role="grid" aria-labelledby="state-logs">
+                    <thead><tr><td></td>for index in 1..=columns { <th scope="col">{ index }</th> }</tr></thead>
+                    <tbody>
+                        for node in scenario.nodes() {
+                            <tr><th scope="row">{ editor.host.name(node) }</th>for position in 0..columns { { cell(node, position) } }</tr>
+                        }
+                    </tbody>
+                </table>
+            </div>
+            if editor.may_edit("logs") { { buttons(editor, selected) } }
+        </div>
+    }
+}
+
+fn buttons(editor: &Editor, (node, position): (NodeId, usize)) -> Html {
+    let (lang, name) = (editor.lang, label(editor, node, position));
+    let sets = |change: fn(Term, Term) -> Term| {
+        let editor = editor.clone();
+        Callback::from(move |_: MouseEvent| {
+            // Two quick presses can come before the next render, so the term is read anew.
+            let term = |position| editor.host.read(|session| entry(session.revision(), node, position));
+            editor.perform(StateIntent::Entry(
+                node,
+                position,
+                change(term(position), term(position.saturating_sub(1))),
+            ));
+        })
+    };
+    let raise =
+        sets(|own, before| if own == HOLE { before.max(Term(1)) } else { own.next().min(Term(TERM_MAX)) });
+    html! {
+        <div class="state-buttons" role="group" aria-label={text!("Selected entry").get(lang)}>
+            <button class="btn" type="button" aria-label={text!("Decrease").get(lang)} onclick={sets(|own, _| Term(own.0.saturating_sub(1)))}>{ "−" }</button>
+            <button class="btn" type="button" aria-label={text!("Increase").get(lang)} onclick={raise}>{ "+" }</button>
+            <button class="btn" type="button" onclick={sets(|_, _| HOLE)}>{ text!("Remove").get(lang) }</button>
+            <span>{ name }</span>
+        </div>
+    }
+}

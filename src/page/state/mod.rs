@@ -1,0 +1,109 @@
+//! The editor of the starting state. It takes the place of the diagram, and its answers take that of the status.
+
+quorate::model::translations!(crate::state);
+
+mod answers;
+mod field;
+mod logs;
+mod nodes;
+mod typed;
+
+use crate::host::{ByAddress, Host, PanelProps};
+use crate::watch::Votes;
+use quorate::model::{InitialNode, Lang, NodeId};
+use quorate::scenario::Scenario;
+use quorate::scenario::state::{Answers, Cell, State, Violation};
+use quorate::session::{Intent, Session, StateIntent};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What is computed once for each version of the scenario.
+#[derive(Clone)]
+struct Analysis {
+    scenario: Rc<Scenario>,
+    rows: Vec<NodeId>,
+    /// The state of each node, with its defaults.
+    nodes: Vec<InitialNode>,
+    answers: Result<Answers, Box<Violation>>,
+}
+
+/// What the parts of the editor share.
+#[derive(Clone, PartialEq, Properties)]
+struct Editor {
+    host: Host,
+    lang: Lang,
+    analysis: ByAddress<Analysis>,
+    hides_answers: bool,
+    /// Shows why the text of a cell is refused, or removes that message.
+    on_error: Callback<Option<String>>,
+}
+
+impl Editor {
+    fn scenario(&self) -> &Scenario {
+        &self.analysis.0.scenario
+    }
+
+    fn perform(&self, intent: StateIntent) {
+        self.host.perform(Intent::State(intent));
+    }
+
+    fn performs(&self, intent: StateIntent) -> Callback<MouseEvent> {
+        let editor = self.clone();
+        Callback::from(move |_| editor.perform(intent.clone()))
+    }
+
+    fn may_edit(&self, field: &str) -> bool {
+        self.host.read(|session| session.may_edit(field))
+    }
+
+    /// The answers, unless they are hidden.
+    fn answers(&self) -> Option<&Result<Answers, Box<Violation>>> {
+        (!self.hides_answers).then_some(&self.analysis.0.answers)
+    }
+
+    fn is_offending(&self, node: NodeId, cell: Cell) -> bool {
+        matches!(self.answers(), Some(Err(violation)) if violation.cells.contains(&(node, cell)))
+    }
+
+    fn is_settled(&self, node: NodeId, cell: Cell) -> bool {
+        matches!(self.answers(), Some(Ok(answers)) if answers.settled.contains(&(node, cell)))
+    }
+}
+
+#[component]
+pub(crate) fn StateEditor(props: &PanelProps) -> Html {
+    let (host, lang) = (&props.host, props.lang);
+    let analysis =
+        use_memo(ByAddress(host.read(|session| Rc::clone(session.revision()))), |ByAddress(scenario)| {
+            let state = State::of(scenario);
+            Analysis {
+                scenario: Rc::clone(scenario),
+                rows: scenario.stateful_nodes(),
+                answers: state.answers(),
+                nodes: state.nodes,
+            }
+        });
+    let error = use_state_eq(|| None::<String>);
+    let editor = Editor {
+        host: host.clone(),
+        lang,
+        analysis: ByAddress(analysis),
+        hides_answers: host.read(Session::hides_answers),
+        on_error: use_callback(error.setter(), |message, error| error.set(message)),
+    };
+    let title = text!("Starting state").get(lang);
+    html! {
+        <main class="state-main">
+            <section class="state-sheet" aria-label={title}>
+                <typed::TypedForm ..editor.clone() />
+                <div class="state-tables">
+                    if editor.scenario().entry.takes_logs { <logs::Logs ..editor.clone() /> }
+                    { nodes::table(&editor) }
+                </div>
+                <p class="state-error" role="alert">{ (*error).clone() }</p>
+            </section>
+            { answers::panel(&editor) }
+            if editor.may_edit("weights") { <Votes ..props.clone() /> }
+        </main>
+    }
+}

@@ -1,0 +1,56 @@
+//! Reminds a returning reader of their earlier answer to a question.
+
+use crate::host::student::{self, Recorded};
+use crate::host::{PanelProps, storage};
+use crate::words::{self, say};
+use quorate::model::{Fingerprint, Lang};
+use quorate::scenario::{Question, Scenario};
+use quorate::session::Answer;
+use std::hash::Hasher as _;
+use yew::prelude::*;
+
+pub(crate) fn earlier_answer(panel: &PanelProps) -> Html {
+    html! { <EarlierAnswer ..panel.clone() /> }
+}
+
+#[component]
+fn EarlierAnswer(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+    let asked = host.read(|session| {
+        let telling = session.telling(*lang)?;
+        let (beat, question) = (telling.stop.said.beat()?, telling.ask?);
+        Some((key(session.scenario(), beat, &question)?, telling.answer, beat, question))
+    });
+    // Answers to a handout belong to its student, not to the browser.
+    let is_handout = host.read(super::is_handout);
+    use_effect_with(
+        asked.as_ref().filter(|_| !is_handout).map(|(key, answer, ..)| (*key, *answer)),
+        |given| {
+            if let Some((key, Some(Answer::Given(answer)))) = *given {
+                storage::keep_answer(key, answer);
+            }
+        },
+    );
+    let note = asked.and_then(|(key, answer, beat, question)| {
+        let (text, earlier) = match student::recorded(host, beat) {
+            Some(Recorded::Answer(first)) if answer == Some(first) => return None,
+            Some(Recorded::Answer(Answer::Shown)) => {
+                return Some(words::ANSWER_SKIPPED.get(*lang).to_owned());
+            }
+            Some(Recorded::Answer(Answer::Given(first))) => (words::ANSWER_FIRST, first),
+            _ if is_handout || answer.is_some() => return None,
+            _ => (words::ANSWER_LAST, storage::answer(key)?),
+        };
+        Some(say(text, *lang, &[("answer", &host.authored(question.answers.get(earlier)?.0.get(*lang)))]))
+    });
+    html! { <p hidden={note.is_none()}>{ note }</p> }
+}
+
+/// Identifies a question by its words, so that a rewritten question does not inherit an answer.
+fn key(lesson: &Scenario, beat: usize, question: &Question) -> Option<u64> {
+    let mut hash = Fingerprint::after(beat as u64);
+    let answers = question.answers.iter().map(|(answer, _)| answer);
+    for words in [&lesson.title, &lesson.story.get(beat)?.say].into_iter().chain(answers) {
+        hash.write(words.get(Lang::En).as_bytes());
+    }
+    Some(hash.finish())
+}

@@ -1,0 +1,74 @@
+//! The invariants of logs that leaders fill in order, which is so in every protocol except Multi-Paxos.
+
+use super::{Cell, Checked, HOLE, State, violation};
+use crate::catalogue::StateKind;
+use crate::model::{NodeId, Term};
+use crate::scenario::{Found, Refusal, words};
+
+pub(super) fn check(state: &State<'_>) -> Checked {
+    if matches!(state.scenario.entry.state, Some(StateKind::MultiPaxos)) {
+        return Ok(());
+    }
+    state.scenario.nodes().try_for_each(|node| check_order(node, state.log(node)))?;
+    for node in state.scenario.nodes() {
+        NodeId::all(node.index()).try_for_each(|other| check_matching(state, other, node))?;
+    }
+    Ok(())
+}
+
+fn check_order(node: NodeId, log: &[Term]) -> Checked {
+    if let Some(position) = log.iter().position(|term| *term == HOLE) {
+        return Err(violation(
+            text!("A log has no holes."),
+            words!("{node} has no entry at index {index}, but has a later one.", node, index = position + 1),
+            vec![(node, Cell::Entry(position))],
+        ));
+    }
+    let Some(position) = log.windows(2).position(|pair| pair[0] > pair[1]) else { return Ok(()) };
+    let (first, next) = (log[position], log[position + 1]);
+    let mut found = violation(
+        text!("Terms never decrease along a log."),
+        words!(
+            "{node} has term {next} after term {first}. The leader of term {next} could not have had an entry from a later term.",
+            node,
+            next,
+            first
+        ),
+        vec![(node, Cell::Entry(position)), (node, Cell::Entry(position + 1))],
+    );
+    found.refusal = Refusal {
+        path: format!("logs.{node}"),
+        expected: words!("a list of non-decreasing terms"),
+        found: Found::Value(words!("{next} after {first}", next, first)),
+    };
+    Err(found)
+}
+
+/// All entries of a term come from the log of its leader, so no term begins in two logs after they have diverged.
+fn check_matching(state: &State<'_>, other: NodeId, node: NodeId) -> Checked {
+    let (one, two) = (state.log(other), state.log(node));
+    let fork = one.iter().zip(two).take_while(|(one, two)| one == two).count();
+    let Some(term) = two[fork..].iter().find(|term| one[fork..].binary_search(term).is_ok()) else {
+        return Ok(());
+    };
+    let marked = |node| {
+        let start = state.log(node).partition_point(|own| own < term);
+        [(node, Cell::Entry(fork)), (node, Cell::Entry(start))]
+    };
+    let mut found = violation(
+        text!("Log Matching: logs that share a term are identical before it."),
+        words!(
+            "{other} and {node} both have entries from the leader of term {term}, but differ at index {index}.",
+            other,
+            node,
+            term,
+            index = fork + 1
+        ),
+        [marked(other), marked(node)].concat(),
+    );
+    found.refusal.expected =
+        words!("consistent (if two logs contain the same term, all entries before that term must match)");
+    found.refusal.found =
+        Found::Value(words!("logs for {other} and {node} that differ before term {term}", other, node, term));
+    Err(found)
+}

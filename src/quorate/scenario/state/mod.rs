@@ -1,0 +1,320 @@
+//! The starting state of a cluster: its defaults, its invariants, and what follows from it.
+//!
+//! Documents are refused if their state violates an invariant. Only the playground opens such a scenario, to show the
+//! violation, and it does not play it. The invariants are necessary conditions, so a state that satisfies them may still be
+//! unreachable.
+
+crate::model::translations!(crate::scenario::state);
+
+mod logs;
+mod paxos;
+mod raft;
+mod typed;
+
+pub use typed::{Typed, parse_entry, parse_number, parse_value};
+
+use super::format::document::READERS;
+use super::{Found, Refusal, Scenario, Words, keep_nodes, words};
+use crate::catalogue::StateKind;
+
+use crate::model::{Index, InitialNode, NodeId, NodeSet, Phase, Rule, Term, Text, Value, listed_with_and};
+
+/// The phase that elects or prepares, and the one that commits or accepts.
+const ELECT: Phase = 0;
+const COMMIT: Phase = 1;
+/// In a log, this term stands for a missing entry.
+pub const HOLE: Term = Term(0);
+/// The first of the values that a state gives by name.
+const FIRST_NAMED: &str = "givenaa";
+
+/// The starting state of a node as it was written, without defaults.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct NodeState {
+    /// Its Raft term.
+    pub term: Option<u32>,
+    /// Its vote in that term.
+    pub voted_for: Option<NodeId>,
+    /// Whether it leads that term.
+    pub leader: bool,
+    /// Its commit index.
+    pub commit: u32,
+    /// The Paxos ballot that it has promised.
+    pub promised: Option<u32>,
+    /// The ballot and the value that it has accepted.
+    pub accepted: Option<(u32, String)>,
+}
+
+/// A part of a node's state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cell {
+    /// A log entry, counted from 0.
+    Entry(usize),
+    /// The term or the promise.
+    Term,
+    /// The vote.
+    Vote,
+    /// The leadership.
+    Leader,
+    /// The commit index.
+    Commit,
+    /// The accepted ballot.
+    Ballot,
+    /// The accepted value.
+    Value,
+}
+
+/// An invariant that a state violates.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Violation {
+    /// The invariant.
+    pub invariant: Text,
+    /// How this state violates it.
+    pub detail: Words,
+    /// The offending cells.
+    pub cells: Vec<(NodeId, Cell)>,
+    /// The reason for refusing a document with this state.
+    pub(super) refusal: Refusal,
+}
+
+type Checked = Result<(), Box<Violation>>;
+
+fn violation(invariant: Text, detail: Words, cells: Vec<(NodeId, Cell)>) -> Box<Violation> {
+    let is_of_logs = cells.iter().all(|(_, cell)| matches!(cell, Cell::Entry(_)));
+    let [rule, how] = [&Words::from(invariant), &detail]
+        .map(|words| Words::each(|lang| words.get(lang).trim_end_matches(lang.marks().stop).to_owned()));
+    let refusal = Refusal {
+        path: if is_of_logs { "logs" } else { "state" }.to_owned(),
+        expected: words!("consistent with the invariant “{rule}”", rule),
+        found: Found::Value(words!("a state that violates it ({how})", how)),
+    };
+    Box::new(Violation { invariant, detail, cells, refusal })
+}
+
+/// What follows from a state that satisfies the invariants.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Answers {
+    /// Who can win, or what is chosen.
+    pub headline: Words,
+    /// The election of each server that may be a candidate.
+    pub elections: Vec<Election>,
+    /// Further sentences.
+    pub details: Vec<Words>,
+    /// The cells that are safe or chosen.
+    pub settled: Vec<(NodeId, Cell)>,
+}
+
+/// An election in a term that no server has reached.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Election {
+    /// The candidate.
+    pub candidate: NodeId,
+    /// The servers that would vote for it, including itself.
+    pub voters: NodeSet,
+    /// Their votes, and the number that it needs.
+    pub tally: (u32, u32),
+    /// Whether they are a quorum.
+    pub is_won: bool,
+}
+
+/// The starting state of every node, with the defaults filled in.
+pub struct State<'a> {
+    scenario: &'a Scenario,
+    rule: Rule,
+    /// The log of each node.
+    pub logs: Vec<Vec<Term>>,
+    /// The rest of each node's state.
+    pub nodes: Vec<InitialNode>,
+}
+
+impl<'a> State<'a> {
+    /// The state of a scenario's first protocol.
+    #[must_use]
+    pub fn of(scenario: &'a Scenario) -> Self {
+        let mut logs = if scenario.entry.takes_logs { scenario.logs.clone() } else { Vec::new() };
+        logs.resize(scenario.weights.len(), Vec::new());
+        let given = Vec::from_iter(scenario.nodes().map(|node| scenario.state_of(node)));
+        let led = given.iter().filter(|node| node.leader).map(|node| node.term.unwrap_or(1));
+        let accepted = given.iter().filter_map(|node| Some(node.accepted.as_ref()?.0));
+        let latest = logs.iter().flatten().map(|term| term.0).chain(led).chain(accepted).max().unwrap_or(0);
+        let complete = |given: &NodeState| {
+            let mut node = InitialNode::default();
+            node.term = Term(given.term.or(given.promised).unwrap_or(latest));
+            (node.voted_for, node.leads, node.commit) = (given.voted_for, given.leader, Index(given.commit));
+            node.accepted =
+                given.accepted.as_ref().map(|(ballot, name)| (Term(*ballot), scenario.given_value(name)));
+            node
+        };
+        let mut state =
+            Self { scenario, rule: scenario.rule(), logs, nodes: given.iter().map(complete).collect() };
+        if scenario.has_node_states() {
+            raft::infer_votes(&mut state);
+        }
+        state
+    }
+
+    /// Checks the invariants.
+    fn check(&self) -> Checked {
+        logs::check(self)?;
+        match self.scenario.entry.state.filter(|_| self.scenario.has_node_states()) {
+            Some(StateKind::Raft(_)) => raft::check(self),
+            Some(StateKind::Paxos) => paxos::check(self),
+            Some(StateKind::MultiPaxos) | None => Ok(()),
+        }
+    }
+
+    /// What follows from the state.
+    ///
+    /// # Errors
+    /// If it violates an invariant.
+    pub fn answers(&self) -> Result<Answers, Box<Violation>> {
+        self.scenario.check_state()?;
+        let mut answers = match self.scenario.entry.state {
+            Some(StateKind::Raft(voters)) => raft::answers(self, voters),
+            Some(StateKind::Paxos) => paxos::answers(self),
+            Some(StateKind::MultiPaxos) => paxos::slot_answers(self),
+            None => Answers::default(),
+        };
+        if self.is_flawed() {
+            answers.details.push(words!("A flaw is enabled, so a run may not follow these rules."));
+        }
+        Ok(answers)
+    }
+
+    fn is_flawed(&self) -> bool {
+        self.scenario.settings.flaws().next().is_some()
+    }
+
+    fn node(&self, node: NodeId) -> InitialNode {
+        self.nodes[node.index()]
+    }
+
+    fn log(&self, node: NodeId) -> &[Term] {
+        &self.logs[node.index()]
+    }
+
+    /// The nodes that pass a test.
+    fn select(&self, test: impl Fn(NodeId) -> bool) -> NodeSet {
+        self.scenario.nodes().filter(|node| test(*node)).collect()
+    }
+
+    /// The nodes that have an entry of this term at a position.
+    fn holders(&self, position: usize, term: Term) -> NodeSet {
+        self.select(|node| self.log(node).get(position) == Some(&term))
+    }
+}
+
+fn listed(nodes: NodeSet) -> Words {
+    let names = Vec::from_iter(nodes.iter().map(|node| node.to_string()));
+    Words::each(|lang| listed_with_and(&names, lang))
+}
+
+fn cells(nodes: NodeSet, cell: Cell) -> Vec<(NodeId, Cell)> {
+    nodes.iter().map(|node| (node, cell)).collect()
+}
+
+/// The logs and states that the simulator gets.
+pub(super) type Initial = (Vec<Vec<Term>>, Vec<InitialNode>);
+
+/// Nodes rely on their logs being in order, so they get no logs otherwise. The other invariants may fail merely because a
+/// weight is being varied, and such a run still starts from the state.
+pub(super) fn for_run(scenario: &Scenario) -> Initial {
+    let state = State::of(scenario);
+    if logs::check(&state).is_err() {
+        return Initial::default();
+    }
+    (scenario.logs.clone(), if scenario.has_node_states() { state.nodes } else { Vec::new() })
+}
+
+impl NodeState {
+    /// The fields that protocols of these kinds have.
+    pub(super) fn within(&self, kinds: &[Option<StateKind>]) -> Self {
+        let mut own = Self::default();
+        for kind in kinds.iter().flatten() {
+            match kind {
+                StateKind::Raft(_) => own = Self { promised: own.promised, accepted: own.accepted, ..*self },
+                StateKind::Paxos => (own.promised, own.accepted) = (self.promised, self.accepted.clone()),
+                StateKind::MultiPaxos => {}
+            }
+        }
+        own
+    }
+}
+
+impl Scenario {
+    /// The state that was written for a node, as far as the first protocol has its fields.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn state_of(&self, node: NodeId) -> NodeState {
+        self.state.get(node.index()).map(|own| own.within(&[self.entry.state])).unwrap_or_default()
+    }
+
+    fn has_node_states(&self) -> bool {
+        self.nodes().any(|node| self.state_of(node) != NodeState::default())
+    }
+
+    /// Whether any node starts with a log or another state.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_state(&self) -> bool {
+        !self.state.is_empty() || self.logs.iter().any(|log| !log.is_empty())
+    }
+
+    /// The nodes whose state can be set.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stateful_nodes(&self) -> Vec<NodeId> {
+        let voters = self.rule().voters();
+        let is_acceptor = |node| voters.contains(node) || self.state_of(node) != NodeState::default();
+        self.nodes().filter(|node| self.entry.takes_logs || is_acceptor(*node)).collect()
+    }
+
+    /// Checks the state against the invariants of both protocols.
+    pub(super) fn check_state(&self) -> Checked {
+        if !self.has_state() {
+            return Ok(());
+        }
+        State::of(self).check()?;
+        self.swapped().map_or(Ok(()), |second| State::of(&second).check())
+    }
+
+    /// Whether the starting state satisfies the invariants, which depend on the quorums too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_runnable(&self) -> bool {
+        READERS.get().is_none_or(|late| (late.is_runnable)(self))
+    }
+
+    /// Drops the states of nodes that are gone, the votes for them, and the fields that neither protocol has.
+    pub(super) fn fit_state(&mut self) {
+        let (count, kinds) = (self.weights.len(), self.state_kinds());
+        for node in &mut self.state {
+            *node = node.within(&kinds);
+            node.voted_for.take_if(|candidate| candidate.index() >= count);
+        }
+        keep_nodes(&mut self.state, count);
+    }
+
+    pub(super) fn state_kinds(&self) -> [Option<StateKind>; 2] {
+        [self.entry.state, self.beside.as_ref().and_then(|beside| beside.entry.state)]
+    }
+
+    /// The accepted values that are not written in a value's own letters, with their names.
+    pub(super) fn given_values(&self) -> Vec<(Value, &str)> {
+        let (first, mut named) = (Value::parse(FIRST_NAMED).unwrap_or_default(), Vec::new());
+        for (_, name) in self.state.iter().filter_map(|node| node.accepted.as_ref()) {
+            if Value::parse(name).is_none() && named.iter().all(|(_, known)| known != name) {
+                named.push((Value(first.0 + named.len() as u32), name.as_str()));
+            }
+        }
+        named
+    }
+
+    fn given_value(&self, name: &str) -> Value {
+        let named = self.given_values().into_iter().find(|(_, known)| *known == name);
+        named.map(|(value, _)| value).or_else(|| Value::parse(name)).unwrap_or_default()
+    }
+}

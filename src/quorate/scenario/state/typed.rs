@@ -1,0 +1,158 @@
+//! The one-line form of a state: `5 6 7 / 5 8 / 5 8` for logs, and `X@1 / Y@2 / -` for acceptors.
+
+use super::HOLE;
+use crate::model::{Lang, NODES_MAX, NodeId, Term};
+use crate::scenario::format::vocabulary::is_value_name;
+use crate::scenario::{LOG_MAX, NAME_MAX, Scenario, TERM_MAX, Words, clipped, words};
+
+const ROW_ENDS: [char; 5] = ['/', ';', '\n', '／', '；'];
+/// Besides white space, these separate the items of a row, so that lists and tables can be pasted.
+const SEPARATORS: &str = ",|[](){}<>，、（）\u{feff}\u{200b}";
+const EMPTY: [&str; 7] = ["-", "_", ".", "–", "—", "∅", "null"];
+
+/// The rows of a typed state.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Typed {
+    /// A log for each node.
+    Logs(Vec<Vec<Term>>),
+    /// A proposal for each acceptor.
+    Proposals(Vec<Option<(u32, String)>>),
+}
+
+impl Typed {
+    /// Reads the form that a scenario's protocol uses.
+    ///
+    /// # Errors
+    /// A sentence that names the row and what is wrong with it.
+    pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Words> {
+        let text = text.trim_start_matches('\u{feff}').replace("],", "/");
+        let lines = text.split(['\n', '\r']).map(|line| line.trim().trim_end_matches(ROW_ENDS));
+        let rows =
+            Vec::from_iter(lines.filter(|line| !line.is_empty()).flat_map(|line| line.split(ROW_ENDS)));
+        let most = NODES_MAX - (scenario.weights.len() - scenario.stateful_nodes().len());
+        if rows.len() > most {
+            return Err(words!("A state can have at most {most} rows.", most));
+        }
+        Ok(match scenario.entry.takes_logs {
+            true => Self::Logs(each_row(&rows, scenario, log)?),
+            false => Self::Proposals(each_row(&rows, scenario, proposal)?),
+        })
+    }
+
+    /// The text for a scenario's logs or proposals; empty if it has none.
+    #[must_use]
+    pub fn write(scenario: &Scenario) -> String {
+        let entry = |term: &Term| if *term == HOLE { EMPTY[0].to_owned() } else { term.to_string() };
+        let row = |node: NodeId| match (scenario.state_of(node).accepted, scenario.logs.get(node.index())) {
+            (Some((ballot, value)), _) => format!("{value}@{ballot}"),
+            (None, Some(log)) if scenario.entry.takes_logs && !log.is_empty() => {
+                Vec::from_iter(log.iter().map(entry)).join(" ")
+            }
+            (None, _) => EMPTY[0].to_owned(),
+        };
+        let rows = Vec::from_iter(scenario.stateful_nodes().into_iter().map(row));
+        if rows.iter().all(|row| row == EMPTY[0]) { String::new() } else { rows.join(" / ") }
+    }
+}
+
+fn each_row<T>(
+    rows: &[&str],
+    scenario: &Scenario,
+    read: fn(&str) -> Result<T, Words>,
+) -> Result<Vec<T>, Words> {
+    let one = |(row, text): (usize, &&str)| {
+        unlabelled(text, row, scenario).and_then(read).map_err(|why| words!("Row {row}: {why}", row, why))
+    };
+    (1..).zip(rows).map(one).collect()
+}
+
+/// Removes a label such as `S2:` or `(b)`. Rows go to the nodes in order, so it must not name another node.
+fn unlabelled<'a>(text: &'a str, row: usize, scenario: &Scenario) -> Result<&'a str, Words> {
+    let names = scenario.names(Lang::En);
+    let row_of = |label: &str| {
+        scenario.stateful_nodes().iter().position(|node| names.of(*node).eq_ignore_ascii_case(label))
+    };
+    let named = text
+        .trim()
+        .split_once([' ', '\t', ','])
+        .filter(|(first, _)| row_of(first).is_some() || NodeId::parse(first).is_some());
+    let (label, rest) = text.split_once([':', '：', ')']).or(named).unwrap_or(("", text));
+    let label = label.trim().trim_start_matches('(');
+    let is_value = !scenario.entry.takes_logs && proposal(rest).is_err()
+        || rest.trim().is_empty() && label.contains(',');
+    if !label.starts_with(char::is_alphabetic) || is_value {
+        return Ok(text);
+    }
+    match row_of(label) {
+        Some(own) if own + 1 != row => {
+            Err(words!("{label} belongs in row {own}. Write “-” for an empty row.", label, own = own + 1))
+        }
+        Some(_) | None => Ok(rest),
+    }
+}
+
+fn items(text: &str) -> Vec<&str> {
+    text.split(|letter: char| letter.is_whitespace() || SEPARATORS.contains(letter))
+        .filter(|item| !item.is_empty())
+        .collect()
+}
+
+/// Reads a number within limits.
+///
+/// # Errors
+/// A sentence that states the limits.
+pub fn parse_number(text: &str, least: u32, most: u32) -> Result<u32, Words> {
+    let number = text.parse().ok().filter(|number| (least..=most).contains(number));
+    number.ok_or_else(|| {
+        words!("“{text}” is not a whole number from {least} to {most}.", text = clipped(text), least, most)
+    })
+}
+
+/// Reads the term of a log entry, or a hole.
+///
+/// # Errors
+/// See [`parse_number`].
+pub fn parse_entry(text: &str) -> Result<Term, Words> {
+    if text.is_empty() || EMPTY.contains(&text) {
+        Ok(HOLE)
+    } else {
+        parse_number(text, 1, TERM_MAX).map(Term)
+    }
+}
+
+/// Reads the name of a value.
+///
+/// # Errors
+/// A sentence that says what a name may contain.
+pub fn parse_value(text: &str) -> Result<String, Words> {
+    is_value_name(text).then(|| text.to_owned()).ok_or_else(|| {
+        words!(
+            "“{text}” is not a valid value. Use up to {NAME_MAX} letters and digits, without a node ID.",
+            text = clipped(text),
+            NAME_MAX
+        )
+    })
+}
+
+fn log(text: &str) -> Result<Vec<Term>, Words> {
+    let items = items(text);
+    if items.len() > LOG_MAX {
+        return Err(words!("A log can start with at most {LOG_MAX} entries.", LOG_MAX));
+    }
+    items.into_iter().map(parse_entry).collect()
+}
+
+fn proposal(text: &str) -> Result<Option<(u32, String)>, Words> {
+    let is_number = |item: &str| item.bytes().all(|digit| digit.is_ascii_digit());
+    let spaced = text.replace([':', '：'], " ");
+    let (value, ballot) = match (text.rsplit_once('@'), &items(&spaced)[..]) {
+        (Some((value, ballot)), _) => (value.trim(), ballot.trim()),
+        (None, []) => return Ok(None),
+        (None, [item]) if EMPTY.contains(item) => return Ok(None),
+        (None, [ballot, value] | [value, ballot]) if is_number(ballot) && !is_number(value) => {
+            (*value, *ballot)
+        }
+        (None, _) => return Err(words!("Write the value and its ballot, such as “X@1”, or “-” for none.")),
+    };
+    Ok(Some((parse_number(ballot, 1, TERM_MAX)?, parse_value(value)?)))
+}

@@ -1,0 +1,138 @@
+//! A live run in front of an audience, which waits after each action and then goes step by step.
+//!
+//! An action in a presented lesson begins a *detour*: a live session takes the place of the lesson's. That one is kept
+//! whole, so the return finds the same step, answers and undo list.
+
+use super::STEP_MAX;
+use crate::model::Time;
+use crate::scenario::{Scenario, Words};
+use crate::session::compute::STOPPED;
+use crate::session::{Action, Changed, Selection, Session};
+use crate::sim::Moment;
+use crate::status::{LiveStep, steps};
+use std::rc::Rc;
+
+/// The number of events that are searched at once for the previous step.
+const EVENTS_BACK: u32 = 256;
+
+/// The lesson that a live run has interrupted.
+pub(in crate::session) struct Detour {
+    lesson: Box<Session>,
+    /// The time of the earliest live action.
+    pub(super) since: Time,
+}
+
+/// A lesson without its words. Even its title may state an outcome that no longer holds.
+fn untold(lesson: Scenario) -> Scenario {
+    Scenario { title: Words::default(), ..lesson }.into_live()
+}
+
+impl Session {
+    /// Sets whether the session is shown to an audience.
+    #[doc(hidden)]
+    pub fn set_presented(&mut self, is_presented: bool) {
+        self.is_presented = is_presented;
+        // The editor of a lesson needs its story.
+        if !is_presented && self.interrupted().is_some_and(Self::is_written) {
+            self.end_detour();
+        }
+    }
+
+    /// Whether the session is shown to an audience.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_presented(&self) -> bool {
+        self.is_presented
+    }
+
+    /// The session of the lesson that this live run has interrupted. [`Action::Revert`] returns to it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn interrupted(&self) -> Option<&Self> {
+        self.detour.as_ref().map(|detour| &*detour.lesson)
+    }
+
+    /// The step at which a presented live run waits, as of the last tick.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn live_step(&self) -> Option<&LiveStep> {
+        self.live.as_ref()?.step.as_ref()
+    }
+
+    /// Whether an action at the playhead is a live action. Goals and the tables of real clusters are about whole runs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn acts_live(&self) -> bool {
+        self.is_live()
+            || self.is_presented && self.task.is_none() && self.scenario.cluster.is_none() && !self.is_large()
+    }
+
+    /// Makes the session live for an accepted action, and returns the edited scenario as a live one.
+    pub(in crate::session) fn begin_detour(&mut self, edited: Scenario) -> Scenario {
+        let since = self.playback.wanted;
+        let mut live = Self::blank(untold(Scenario::clone(&self.scenario)), Some(since), STOPPED, true);
+        live.settle();
+        (live.opened, live.allowed) = (Rc::clone(&self.opened), self.allowed.clone());
+        (live.clock, live.narrator.reader, live.is_presented) = (self.clock, self.narrator.reader, true);
+        (live.selection, self.selection) = (self.selection, Selection::Nothing);
+        (self.playback.wanted, self.playback.playing) = (self.frame().at, false);
+        let lesson = Box::new(std::mem::replace(self, live));
+        self.detour = Some(Detour { lesson, since });
+        untold(edited)
+    }
+
+    /// Returns to the interrupted lesson, if there is one.
+    pub(in crate::session) fn end_detour(&mut self) {
+        let Some(Detour { lesson, .. }) = self.detour.take() else { return };
+        let live = std::mem::replace(self, *lesson);
+        self.is_presented = live.is_presented;
+        self.changed = Changed { moment: true, run: true, progress: true };
+        self.steer(Action::Read(live.narrator.reader));
+    }
+
+    /// Goes to the next step, or to the previous one. This ends a what-if.
+    pub(super) fn step_live(&mut self, is_forward: bool) {
+        self.set_playing(false);
+        self.selection = Selection::Nothing;
+        self.grow_past(self.end());
+        self.settle();
+        match if is_forward { Some(self.next_step()) } else { self.previous_step() } {
+            Some(moment) => self.go(moment),
+            None => self.end_detour(),
+        }
+    }
+
+    /// Grows the run up to its next step. If there is none for a long time, that time passes.
+    fn next_step(&mut self) -> Moment {
+        let (mut at, mut searched) = (self.frame().at, self.frame().event);
+        let last = at + STEP_MAX;
+        loop {
+            let events = self.run().trace().events_until(at);
+            if let Some(step) = steps::among(self.run(), searched + 1..=events).first() {
+                return Moment::Event(steps::last_event(self.run(), *step));
+            }
+            self.grow_past(at);
+            self.settle();
+            if at >= last.min(self.limit()) {
+                return Moment::Time(at);
+            }
+            (at, searched) = (super::horizon(at).min(self.limit()), events);
+        }
+    }
+
+    /// The previous step; `None` at the start of a detour.
+    fn previous_step(&self) -> Option<Moment> {
+        let (run, frame) = (self.run(), self.frame());
+        let since = self.detour.as_ref().map_or(Time(0), |detour| detour.since);
+        let first = run.trace().events_until(since) + 1;
+        let mut last = steps::current(run, frame).map_or(frame.event, |step| step - 1);
+        while last >= first {
+            let from = last.saturating_sub(EVENTS_BACK).max(first);
+            if let Some(step) = steps::among(run, from..=last).last() {
+                return Some(Moment::Event(steps::last_event(run, *step)));
+            }
+            last = from - 1;
+        }
+        (frame.at > since).then_some(Moment::Time(since))
+    }
+}

@@ -1,0 +1,201 @@
+//! Setting the starting state. While its editor is shown, the run waits at time zero.
+
+use super::changes::Scope;
+use super::fitting::changed;
+use super::nodes::set_nodes;
+use super::{Action, Selection, Session};
+use crate::model::{ArgKind, Ballot, Index, NodeId, Term, Time};
+use crate::scenario::state::{HOLE, NodeState, Typed};
+use crate::scenario::{LOG_MAX, Scenario, TERM_MAX, keep_nodes};
+
+/// The most entries that the editor takes over from a run. Longer logs would not fit the screen.
+const CAPTURED_MAX: u32 = 12;
+
+/// Something that a person does in the editor of the starting state.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum StateIntent {
+    /// Opens the editor, and removes the faults and manual actions. A scenario without a state gets the logs on show.
+    Open,
+    /// Shows the diagram again, paused at time zero.
+    Close,
+    /// Shows the answers to an audience, or hides them.
+    Reveal(bool),
+    /// Sets the entry at a position of a node's log.
+    Entry(NodeId, usize, Term),
+    /// Sets the rest of a node's state.
+    Node(NodeId, NodeState),
+    /// Replaces all logs or proposals. Two or more rows also set the number of nodes.
+    Rows(Typed),
+    /// Removes the whole state.
+    Clear,
+}
+
+/// Why the editor is shown.
+#[derive(Clone, Copy, Default)]
+pub(super) struct StateEditor {
+    pub(super) is_open: bool,
+    /// Whether the state violates an invariant.
+    is_blocked: bool,
+    is_revealed: bool,
+}
+
+impl Session {
+    /// Whether the editor of the starting state takes the place of the diagram.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_setting_state(&self) -> bool {
+        self.state_editor.is_open || self.state_editor.is_blocked
+    }
+
+    /// Whether the starting state violates an invariant, so that the run must be neither played nor shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_blocked(&self) -> bool {
+        self.state_editor.is_blocked
+    }
+
+    /// Whether the answers about the state are hidden from an audience.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn hides_answers(&self) -> bool {
+        self.is_presented && !self.state_editor.is_revealed
+    }
+
+    /// A live scenario that only sets a state is a question, so it opens in the editor.
+    pub(super) fn open_state_editor_if_question(&mut self) {
+        let scenario = &self.scenario;
+        self.state_editor.is_open = self.is_live()
+            && scenario.has_state()
+            && scenario.faults.is_empty()
+            && scenario.interventions.is_empty();
+        self.update_state_editor();
+    }
+
+    /// Follows a change of the scenario, which makes it a new question.
+    pub(super) fn update_state_editor(&mut self) {
+        let fits = self.playback.wanted == Time(0) && self.scenario.entry.state.is_some();
+        self.state_editor = StateEditor {
+            is_open: self.state_editor.is_open && fits,
+            is_blocked: !self.scenario.is_runnable(),
+            is_revealed: false,
+        };
+        self.playback.playing &= !self.is_setting_state();
+    }
+
+    /// Closes the editor if an action moves the playhead. Returns whether the action may be carried out.
+    pub(super) fn leave_state_editor_for(&mut self, action: &Action) -> bool {
+        use Action::{Answer, Jump, Play, Replay, Seek, SeekPast, SeekRecord, Step, Tell, Toggle};
+        let moves = matches!(
+            action,
+            Toggle
+                | Play
+                | Replay
+                | Answer(_)
+                | Step(_)
+                | Jump(_)
+                | Tell(_)
+                | Seek(_)
+                | SeekPast(_)
+                | SeekRecord(_)
+        );
+        self.state_editor.is_open &= !moves || self.is_blocked();
+        !(moves && self.is_blocked())
+    }
+
+    pub(super) fn perform_state(&mut self, intent: StateIntent) {
+        match intent {
+            StateIntent::Open if self.is_live() && self.scenario.entry.state.is_some() => {
+                self.open_state_editor()
+            }
+            StateIntent::Open => {}
+            StateIntent::Close => self.state_editor.is_open &= self.is_blocked(),
+            StateIntent::Reveal(is_revealed) => self.state_editor.is_revealed = is_revealed,
+            StateIntent::Entry(node, position, term) => self.edit_state(|scenario| {
+                if let Some(log) = scenario.logs.get_mut(node.index()).filter(|_| position < LOG_MAX) {
+                    log.resize(log.len().max(position + 1), HOLE);
+                    log[position] = term;
+                }
+            }),
+            StateIntent::Node(node, state) => self.edit_state(|scenario| {
+                if let Some(own) = scenario.state.get_mut(node.index()) {
+                    *own = state;
+                }
+            }),
+            StateIntent::Rows(rows) => self.edit_state(|scenario| set_rows(scenario, rows)),
+            StateIntent::Clear => {
+                self.edit_state(|scenario| (scenario.logs, scenario.state) = Default::default())
+            }
+        }
+        self.changed.moment = true;
+    }
+
+    fn open_state_editor(&mut self) {
+        let captured = (!self.scenario.has_state()).then(|| self.logs_on_show());
+        let (may_heal, may_drop) = (self.may_edit("faults"), self.may_edit("by_hand"));
+        self.edit_state(|scenario| {
+            scenario.remove_actions(may_heal, may_drop);
+            if let Some(logs) = captured {
+                scenario.logs = logs;
+            }
+        });
+    }
+
+    /// The beginning of each log at the playhead. A log that starts with a snapshot counts as empty.
+    fn logs_on_show(&self) -> Vec<Vec<Term>> {
+        let run = self.first.run();
+        let has_ballots = run.spec().epoch.kind == ArgKind::Ballot;
+        let round = |term: Term| if has_ballots { Ballot::from_bits(term.0).round() } else { term.0 };
+        let log = |node| {
+            let seen = run.inspect(node);
+            let rounds = (1..=CAPTURED_MAX).map_while(|index| Some(round(seen.held(Index(index))?.term)));
+            rounds.take_while(|round| (1..=TERM_MAX).contains(round)).map(Term).collect()
+        };
+        self.scenario.nodes().map(log).collect()
+    }
+
+    /// Changes the state and returns to time zero. `apply` finds a log and a state for every node.
+    fn edit_state(&mut self, apply: impl FnOnce(&mut Scenario)) {
+        self.state_editor.is_open = true;
+        self.edit_by(Scope::Run, None, |before, _| {
+            changed(before, None, false, |scenario| {
+                scenario.logs.resize(before.weights.len(), Vec::new());
+                scenario.state.resize(before.weights.len(), NodeState::default());
+                apply(scenario);
+                scenario.logs.iter_mut().for_each(|log| keep_nodes(log, LOG_MAX));
+                keep_nodes(&mut scenario.logs, scenario.weights.len());
+                keep_nodes(&mut scenario.state, scenario.weights.len());
+                scenario != before
+            })
+        });
+        // The playhead moves after the edit, so that undoing it returns to the same moment.
+        if self.wanted() > Time(0) || self.is_live() && self.end() > Time(0) {
+            self.state_editor.is_open = true;
+            self.rewind();
+        }
+        self.set_playing(false);
+        self.selection = Selection::Nothing;
+    }
+}
+
+fn set_rows(scenario: &mut Scenario, rows: Typed) {
+    let count = match &rows {
+        Typed::Logs(logs) => logs.len(),
+        Typed::Proposals(proposals) => proposals.len(),
+    };
+    // A single row is a question about one node, and not a cluster of one.
+    if count > 1 {
+        set_nodes(scenario, scenario.weights.len() - scenario.stateful_nodes().len() + count);
+        scenario.fit_topology();
+    }
+    match rows {
+        Typed::Logs(logs) => scenario.logs = logs,
+        Typed::Proposals(proposals) => {
+            scenario.state.resize(scenario.weights.len(), NodeState::default());
+            let mut proposals = proposals.into_iter();
+            for node in scenario.stateful_nodes() {
+                scenario.state[node.index()].accepted = proposals.next().flatten();
+            }
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! The steps in which a live run is presented: each round's start, answers and result, and each fault or change of role.
+//!
+//! A caption is read from the trace up to the playhead only, so it cannot give away a later step.
+
+use crate::model::picture::Layout;
+use crate::model::{Lang, NodeSet, Notice, Time, Tone, said};
+use crate::rounds::{Message, Part, Round, Rounds};
+use crate::scenario::Words;
+use crate::sim::{Cluster, Frame, Kind, Record};
+use crate::view::scene::wording::Wording;
+use crate::view::sequence::{Texts, window};
+use crate::view::{has_sentence, names, of_record};
+use std::ops::{Range, RangeInclusive};
+
+/// What has just happened in a live run.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LiveStep {
+    /// The event in which it happened.
+    pub event: u32,
+    /// The node that acted, and the sender of the message that it handled.
+    pub nodes: NodeSet,
+    /// What the node did, and why. It has the IDs of nodes.
+    pub headline: Words,
+    /// What else it did, or the tally of its round so far.
+    pub detail: Words,
+}
+
+fn records_of(run: &dyn Cluster, events: &RangeInclusive<u32>) -> Range<usize> {
+    run.trace().records_until(events.start().saturating_sub(1))..run.trace().records_until(*events.end())
+}
+
+/// The rounds that reach into some records, without heartbeats and without anything after these records.
+fn rounds_until(run: &dyn Cluster, records: &Range<usize>) -> Rounds {
+    Rounds::of(run, window::back(run, records.start, 0.5)..records.end)
+}
+
+fn notice(run: &dyn Cluster, record: &Record) -> Notice {
+    run.trace().notice(record, run.spec())
+}
+
+/// The events in a range that are steps.
+pub(crate) fn among(run: &dyn Cluster, events: RangeInclusive<u32>) -> Vec<u32> {
+    let (records, rounds) = (records_of(run, &events), std::cell::OnceCell::new());
+    let is_step = |event: &u32| {
+        run.violations().iter().any(|violation| violation.event == *event)
+            || run.trace().event(*event).iter().any(|record| notice(run, record) > Notice::Routine)
+                && is_step(run, rounds.get_or_init(|| rounds_until(run, &records)), *event)
+    };
+    events.filter(is_step).collect()
+}
+
+fn is_step(run: &dyn Cluster, all: &Rounds, event: u32) -> bool {
+    let (records, places) = (run.trace().event(event), records_of(run, &(event..=event)));
+    let is_told = |least| records.iter().any(|own| notice(run, own) >= least && has_sentence(own, run));
+    let changes_role = |record: &Record| record.kind == Kind::Role && record.at() > Time(0);
+    let refuses = |record: &Record| {
+        record.sends().is_some_and(|message| run.spec().messages[usize::from(message.code)].tone == Tone::No)
+    };
+    let cause = &records[0];
+    let receives = cause.kind == Kind::Arrive
+        && cause.peer != cause.node
+        && (notice(run, cause) > Notice::Routine || records.iter().any(refuses))
+        && (is_told(Notice::Step) || records.iter().all(|record| record.rule().is_none()))
+        && !arrival(all, &places).is_some_and(|message| is_late(all, message));
+    receives
+        || is_told(Notice::Notable)
+        || is_told(Notice::Step) && records.iter().any(changes_role)
+        || begun(run, all, &places).is_some()
+}
+
+fn arrival<'a>(all: &'a Rounds, records: &Range<usize>) -> Option<&'a Message> {
+    all.messages.iter().rfind(|message| message.end == Some(records.start))
+}
+
+/// The round that begins in some records. Where a protocol declares its rounds, other broadcasts are mostly retries.
+fn begun<'a>(run: &dyn Cluster, all: &'a Rounds, records: &Range<usize>) -> Option<&'a Round> {
+    all.rounds.iter().find(|round| {
+        records.contains(&round.start) && (round.kind.is_some() || run.spec().rounds.is_empty())
+    })
+}
+
+/// Whether a reply no longer matters, because its round has ended. Those that repair a log still do.
+fn is_late(all: &Rounds, message: &Message) -> bool {
+    let Some(round) = message.round.map(|round| &all.rounds[round]) else { return false };
+    let end = round.tallies.iter().find(|tally| tally.node == message.to).and_then(|tally| tally.end);
+    let Some(end) = end.filter(|end| Some(*end) < message.end) else { return false };
+    let repairs = message.part == Part::Refusal
+        || message.request.is_some_and(|request| all.messages[request].sent > end);
+    (message.part != Part::Request || round.has_broadcast_votes()) && !(round.index.is_some() && repairs)
+}
+
+/// The last event of a step. It includes what the same node does in the same instant, such as counting its own vote.
+pub(crate) fn last_event(run: &dyn Cluster, step: u32) -> u32 {
+    let origin = |event| run.trace().event(event).first().map(|record| (record.at(), record.node));
+    let same = (step..=run.trace().events()).take_while(|event| origin(*event) == origin(step));
+    let last = same.last().unwrap_or(step);
+    among(run, step + 1..=last).first().map_or(last, |next| next - 1)
+}
+
+/// The step at the playhead, if there is one.
+pub(crate) fn current(run: &dyn Cluster, frame: &Frame) -> Option<u32> {
+    let trace = run.trace();
+    // The playhead is a microsecond past a repair that was just made.
+    let first = frame.at.0.checked_sub(2).map_or(0, |before| trace.events_until(Time(before))) + 1;
+    among(run, first..=frame.event).into_iter().rfind(|event| {
+        trace.event(*event).iter().any(|record| record.at() == frame.at || record.kind == Kind::Fault)
+    })
+}
+
+/// Describes the step at the playhead. A violation is left to the status.
+pub(super) fn describe(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Option<LiveStep> {
+    let event = current(run, frame).filter(|event| run.violations().iter().all(|own| own.event != *event))?;
+    let (records, places) = (run.trace().event(event), records_of(run, &(event..=event)));
+    let all = rounds_until(run, &records_of(run, &(event..=frame.event)));
+    let (cause, message) = (records.first()?, arrival(&all, &places));
+    let round = message.and_then(|own| Some(&all.rounds[own.round?])).or_else(|| begun(run, &all, &places));
+    // Of equally notable rules, the one with the longest sentence gives the node's reason.
+    let main_from = |first: usize| {
+        let told = records.iter().enumerate().skip(first).filter(|(_, record)| has_sentence(record, run));
+        told.max_by_key(|(_, record)| (notice(run, record), of_record(record, run, Lang::En).text.len()))
+    };
+    let main = main_from(0);
+    let sequel = main
+        .filter(|(_, record)| notice(run, record) == Notice::Notable)
+        .and_then(|(index, _)| main_from(index + 1))
+        .filter(|(_, record)| notice(run, record) > Notice::Routine);
+    let fact = message.map(|own| own.fact).or_else(|| records.iter().find_map(Record::sends));
+    let headline = Words::each(|lang| {
+        let name = fact.as_ref().map_or("", |fact| names::message_word(run.spec(), fact));
+        match (main, message) {
+            (Some((_, record)), _) => of_record(record, run, lang).text,
+            (None, Some(Message { from, to, .. })) => {
+                said!(lang, "{to} receives {name} from {from}.", to, name, from)
+            }
+            (None, None) => said!(lang, "{from} sends {name}.", from = cause.node, name),
+        }
+    });
+    let detail = Words::each(|lang| match (sequel, round.filter(|round| round.tally().is_some())) {
+        (Some((_, record)), _) => of_record(record, run, lang).text,
+        (None, Some(round)) => {
+            let words = Wording::new(run, layout, lang);
+            let texts = Texts::new(&words, &all);
+            [texts.title(round), texts.summary(round)].join(lang.marks().colon)
+        }
+        (None, None) => String::new(),
+    });
+    let actor = main.map_or(cause, |(_, record)| record);
+    let actor = (!matches!(actor.kind, Kind::Fault | Kind::Change)).then_some(actor.node);
+    let nodes = actor.into_iter().chain((cause.kind == Kind::Arrive).then_some(cause.peer)).collect();
+    Some(LiveStep { event, nodes, headline, detail })
+}

@@ -1,0 +1,79 @@
+// A teacher stages a question by setting the starting state.
+
+import { frameOf, test } from "../../support/article.mjs";
+import { expect } from "../../support/page.mjs";
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const cell = (page, name) => page.getByLabel(name, { exact: true });
+const answers = (page) => page.getByRole("region", { name: "Answers" });
+const text = (page) => page.locator("#state-text");
+const DECREASING = JSON.stringify({ version: 1, protocol: "raft", logs: { S1: [1, 1, 3, 2, 2] } });
+
+async function stage(page, protocol, state) {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./#scenario=${protocol}/sandbox&live=1`);
+  await button(page, "Set the state").click();
+  await expect(text(page)).toBeFocused();
+  await page.keyboard.type(`${state}\n`);
+}
+
+test("logs are typed, and then changed by keyboard and pointer", async ({ page }) => {
+  await stage(page, "raft", "5 6 7 / 5 8 / 5 8");
+  await expect(answers(page)).toContainText("Only S2 and S3 can win");
+  await cell(page, "S1, index 2").click();
+  await page.keyboard.type(" 9");
+  await expect(answers(page)).toContainText("Every server can win");
+  await button(page, "Remove").click();
+  await expect(text(page)).toHaveValue("5 6 / 5 8 / 5 8");
+  await button(page, "Increase").click();
+  await expect(cell(page, "S1, index 3")).toHaveValue("6");
+  await text(page).fill("5 / 5 x");
+  await page.keyboard.press("Enter");
+  await expect(page.getByText("Row 2: “x” is not a whole number")).toBeVisible();
+  await expect(cell(page, "S3, index 2")).toHaveValue("8");
+});
+
+test("a leader of term 4 cannot have committed its old entry, and the run starts with that leader", async ({ page }) => {
+  await stage(page, "raft", "1 2 / 1 2 / 1 2 / 1 / 1 3");
+  await cell(page, "S1, term").fill("4");
+  await cell(page, "S1, leader").click();
+  await cell(page, "S1, commit").fill("2");
+  await expect(answers(page)).toContainText("Leader Completeness");
+  await cell(page, "S1, commit").fill("1");
+  await expect(answers(page)).toContainText("is not safe: S5 can win and overwrite it");
+  await button(page, "Run from this state").click();
+  await expect(page.locator(".say")).toContainText("S1 leads");
+});
+
+test("an impossible log survives a reload, and runs in Multi-Paxos", async ({ page }) => {
+  await stage(page, "raft", "1 1 3 2 2");
+  await expect(page).toHaveURL(/#s=/);
+  await page.reload();
+  await expect(cell(page, "S1, index 4")).toHaveAttribute("aria-invalid", "true");
+  await expect(button(page, "Run from this state")).toBeDisabled();
+  await page.getByLabel("Sandbox protocol").selectOption("Multi-Paxos");
+  await expect(button(page, "Run from this state")).toBeEnabled();
+  await expect(text(page)).toHaveValue(/^1 1 3 2 2/);
+});
+
+test("acceptors choose a value only in one ballot", async ({ page }) => {
+  await stage(page, "paxos", "X@1 / Y@2 / X@3");
+  await expect(answers(page)).toContainText("No value is chosen");
+  await cell(page, "A1, in ballot").fill("3");
+  await expect(answers(page)).toContainText("“X” is chosen");
+});
+
+test("a presentation hides the answers until the clicker reveals them", async ({ page }) => {
+  await page.goto(`./#json=${encodeURIComponent(DECREASING)}&live=1&open=present`);
+  await expect(answers(page)).toContainText("Is this state possible?");
+  await expect(page.locator("[aria-invalid]")).toHaveCount(0);
+  await page.keyboard.press("PageDown");
+  await expect(answers(page)).toContainText("Terms never decrease");
+  await cell(page, "S1, index 3").fill("2");
+  await expect(answers(page)).toContainText("Is this state possible?");
+});
+
+test("an embed shows a state that cannot be run", async ({ page, article }) => {
+  await article(`<quorate-run load="now"><script type="application/json">${DECREASING}</script></quorate-run>`);
+  await expect(answers(await frameOf(page))).toContainText("Terms never decrease");
+});

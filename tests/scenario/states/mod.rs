@@ -1,0 +1,185 @@
+//! Starting states: exam questions, documents and the editor.
+
+mod against_runs;
+
+use quorate::catalogue::find;
+use quorate::model::{Lang, NodeId, Term, Time};
+use quorate::scenario::state::{Cell, State, Typed};
+use quorate::scenario::{
+    Parameter, Scenario, from_json, from_json_with_any_state, from_link, from_link_with_any_state, to_link,
+};
+use quorate::session::{Action, Edit, Intent, LiveIntent, Session, Starting, StateIntent};
+use serde_json::{Value, json};
+
+const FIGURE_7: &str = "1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\n(c) 1 1 1 4 4 5 5 6 6 6 6\n\
+    (d) 1 1 1 4 4 5 5 6 6 6 7 7\n(e) 1 1 1 4 4 4 4\n(f) 1 1 1 2 2 2 3 3 3 3 3\n";
+
+fn perform(session: &mut Session, intent: Intent) {
+    session.perform(intent).expect("a valid intent");
+    session.settle();
+}
+
+/// A sandbox that has been played for a while.
+fn sandbox(protocol: &str) -> Session {
+    let scenario = Scenario::sandbox(find(protocol).expect("a protocol"));
+    let mut session = Starting::live(scenario, Some(Time::ms(500)), || 0.0).finish();
+    session.settle();
+    session
+}
+
+fn typed(protocol: &str, text: &str) -> Session {
+    let mut session = sandbox(protocol);
+    perform(&mut session, Intent::State(StateIntent::Open));
+    let rows = Typed::parse(text, session.scenario()).expect(text);
+    perform(&mut session, Intent::State(StateIntent::Rows(rows)));
+    session
+}
+
+fn said(scenario: &Scenario) -> String {
+    let text = match State::of(scenario).answers() {
+        Ok(answers) => answers.details.iter().fold(answers.headline.en, |all, one| all + " " + &one.en),
+        Err(violation) => format!("{} {}", violation.invariant.en, violation.detail.en),
+    };
+    scenario.names(Lang::En).apply(&text)
+}
+
+#[track_caller]
+fn assert_says(session: &Session, part: &str) {
+    let text = said(session.scenario());
+    assert!(text.contains(part), "{text}");
+}
+
+#[test]
+fn a_later_term_beats_a_longer_log() {
+    let session = typed("raft", "5 6 7 / 5 8 / 5 8");
+    assert_says(&session, "Only S2 and S3 can win an election. Every possible leader has entries 1 to 2, so");
+}
+
+#[test]
+fn the_winners_of_figure_7_follow_the_weights() {
+    let mut session = typed("raft", FIGURE_7);
+    assert_says(
+        &session,
+        "Only S1, S2, S4 and S5 can win an election. Every possible leader has entries 1 to 9",
+    );
+    perform(&mut session, Intent::Set { parameter: Parameter::Weight(NodeId(6)), value: 3, gesture: None });
+    assert_says(
+        &session,
+        "Only S1, S2, S4, S5 and S6 can win an election. Every possible leader has entries 1 to 5",
+    );
+    assert!(session.is_setting_state() && session.what_changed().is_none());
+}
+
+#[test]
+fn only_multi_paxos_runs_from_decreasing_ballots() {
+    let mut session = typed("raft", "1 1 3 2 2");
+    let violation = State::of(session.scenario()).answers().expect_err("terms decrease");
+    assert_eq!(violation.cells, [2, 3].map(|position| (NodeId(0), Cell::Entry(position))));
+    session.apply(Action::Play);
+    assert!(session.is_blocked() && !session.playback().playing);
+    let link = to_link(session.revision(), None);
+    assert!(from_link(&link).is_err());
+    assert_eq!(from_link_with_any_state(&link), Ok(Some((Scenario::clone(session.revision()), None))));
+
+    perform(&mut session, Intent::Live(LiveIntent::Protocol(find("multi-paxos").expect("a protocol"))));
+    assert_eq!(Typed::write(session.scenario()), "1 1 3 2 2 / - / - / - / -");
+    assert!(session.is_setting_state() && from_link(&to_link(session.revision(), None)).is_ok());
+    session.apply(Action::Play);
+    assert!(session.playback().playing && !session.is_setting_state());
+}
+
+#[test]
+fn an_old_entry_on_a_majority_is_overwritten_as_predicted() {
+    let mut session = typed("raft", "1 2 / 1 2 / 1 2 / 1 / 1 3");
+    let mut leader = session.scenario().state_of(NodeId(0));
+    (leader.leader, leader.term, leader.commit) = (true, Some(4), 1);
+    perform(&mut session, Intent::State(StateIntent::Node(NodeId(0), leader)));
+    assert_says(
+        &session,
+        "Entry 2 from term 2 is on a quorum, but is not safe: S5 can win and overwrite it.",
+    );
+    perform(&mut session, Intent::State(StateIntent::Close));
+    let seen = session.run().inspect(NodeId(0));
+    assert_eq!((seen.leads, seen.epoch, seen.commit.0, seen.last_held().0), (true, 4, 1, 2));
+    let edits = vec![Edit::Crash(NodeId(0)), Edit::Timeout(NodeId(4), 0)];
+    perform(&mut session, Intent::Live(LiveIntent::Act(edits)));
+    perform(&mut session, Intent::Act(Action::SeekPast(Time::ms(400))));
+    assert_eq!(against_runs::log(session.run(), NodeId(1))[..3], [Term(1), Term(3), Term(5)]);
+}
+
+#[test]
+fn a_value_is_chosen_only_in_one_ballot() {
+    for (text, answer) in [
+        ("X@1 / Y@2 / X@3", "No value is chosen."),
+        ("X@1 / Y@2 / X@3", "“Y” if it hears from A1 and A2"),
+        ("X@1 / Y@2 / X@3", "“X” if it hears from A1 and A3"),
+        ("X@1 / Y@2 / X@3", "cannot propose any other value"),
+        ("X@1 / Y@2 / Y@2", "“Y” is chosen."),
+        ("X@1 / - / X@3", "does not show whether “X” is chosen"),
+        ("X@1", "any value if it hears only from A2 and A3"),
+        ("X@1 / X@1 / - / - / -", "any value if it hears only from A3, A4 and A5"),
+        ("X@1 / X@1 / Y@2", "P2c"),
+        ("X@1 / Y@1 / -", "only one value"),
+    ] {
+        assert_says(&typed("paxos", text), answer);
+    }
+}
+
+#[test]
+fn each_invariant_is_named_and_refuses_the_document() {
+    let figure_8 = || json!({"S1": [1, 2], "S2": [1, 2], "S3": [1, 3]});
+    let cases: [(Value, Value, &str); 10] = [
+        (json!({"S1": [1, null, 1]}), json!({}), "no holes"),
+        (json!({"S1": [2]}), json!({"S1": {"term": 1}}), "term after its own"),
+        (json!({}), json!({"S1": {"leader": true}, "S2": {"leader": true}}), "Election Safety"),
+        (json!({"S2": [1]}), json!({"S1": {"leader": true}}), "Leader Append-Only"),
+        (json!({}), json!({"S1": {"term": 2, "voted_for": "S2"}}), "votes for itself"),
+        (json!({"S2": [1], "S3": [1]}), json!({"S1": {"leader": true, "term": 2}}), "votes of a quorum"),
+        (json!({"S1": [2]}), json!({"S2": {"term": 1}, "S3": {"term": 1}}), "votes of a quorum"),
+        (figure_8(), json!({"S1": {"commit": 3}}), "only entries that it has"),
+        (figure_8(), json!({"S3": {"commit": 2}}), "stored on a quorum"),
+        (figure_8(), json!({"S1": {"commit": 2}}), "Leader Completeness"),
+    ];
+    for (logs, state, invariant) in cases {
+        let text =
+            json!({"version": 1, "protocol": "raft", "nodes": 3, "logs": logs, "state": state}).to_string();
+        assert!(from_json(&text).expect_err(&text).to_string().contains(invariant), "{text}");
+        assert!(Session::new(from_json_with_any_state(&text).expect(&text), None).is_blocked());
+    }
+    for protocol in ["paxos", "multi-paxos", "zab"] {
+        let text = json!({"version": 1, "protocol": protocol, "state": {"S1": {"term": 1}}}).to_string();
+        assert_eq!(from_json(&text).expect_err(protocol).path, "state.S1");
+    }
+}
+
+#[test]
+fn a_state_is_read_as_people_write_it() {
+    let read =
+        |protocol, text: &str| Typed::parse(text, &Scenario::sandbox(find(protocol).expect("a protocol")));
+    for text in
+        ["\u{feff}S1: 5,6\r\nS2: 5\r\n\r\n", "[[5, 6], [5]]", "5\t6\n5\t", "5，6；5；", "S1\t5\t6\nS2\t5"]
+    {
+        assert_eq!(read("raft", text), read("raft", "5 6 / 5"), "{text}");
+    }
+    for text in ["(1, X) / (Y, 2)", "A1: X@1\nA2: Y @ 2", "X:1; 2:Y"] {
+        assert_eq!(read("paxos", text), read("paxos", "X@1 / Y@2"), "{text}");
+    }
+    for (text, why) in
+        [("1 / 2 x", "Row 2: “x” is not"), ("S2: 1", "S2 belongs in row 2"), ("1001", "1 to 1000")]
+    {
+        assert!(read("raft", text).expect_err(text).en.contains(why), "{text}");
+    }
+}
+
+#[test]
+fn the_editor_takes_over_the_logs_and_undo_brings_the_run_back() {
+    let mut session = sandbox("raft");
+    perform(&mut session, Intent::Live(LiveIntent::Act(vec![Edit::Crash(NodeId(0))])));
+    let (before, at) = (session.revision().clone(), session.wanted());
+    let shown = against_runs::log(session.run(), NodeId(1));
+    perform(&mut session, Intent::State(StateIntent::Open));
+    assert_eq!((&session.scenario().logs[1], session.wanted()), (&shown, Time(0)));
+    assert!(session.is_setting_state() && session.scenario().faults.is_empty());
+    perform(&mut session, Intent::Act(Action::Undo));
+    assert_eq!((session.revision(), session.wanted(), session.is_setting_state()), (&before, at, false));
+}
