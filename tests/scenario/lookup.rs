@@ -94,7 +94,8 @@ fn a_figure_is_found_by_its_own_number_only() {
         ] {
             assert_eq!(names(query, lang), ["raft/figure-7"], "{query}");
         }
-        assert_eq!(names("fig. 8", lang), ["raft/figure-8"]);
+        assert_eq!(names("fig8", lang), ["raft/figure-8"]);
+        assert_eq!(names("PBFT figure 1", lang)[0], "pbft/three-phases");
         assert_eq!(names("figure 2", lang), [""; 0]);
     }
 }

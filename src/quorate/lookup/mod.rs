@@ -35,6 +35,14 @@ pub struct Item {
     pub kind: Kind,
 }
 
+impl Item {
+    /// The numbers of the figures that its title or description cites.
+    fn figures(&self) -> Vec<u32> {
+        let Kind::Scenario(it) = self.kind else { return Vec::new() };
+        [&it.title, &it.text].into_iter().flat_map(|words| text::figures(words.get(Lang::En))).collect()
+    }
+}
+
 /// The kinds of items.
 #[derive(Clone, Copy, Debug)]
 pub enum Kind {
@@ -80,7 +88,7 @@ pub fn search(query: &str, lang: Lang) -> Vec<Item> {
     for (item, score) in items.into_iter().zip(scores) {
         let title = item.title.to_lowercase();
         // The number in "figure 2" must not match a "two" in the story of another figure.
-        let fits = figures.is_empty() || text::figures(&title).iter().any(|own| figures.contains(own));
+        let fits = figures.is_empty() || item.figures().iter().any(|own| figures.contains(own));
         // Exercises have general titles, which a story explains better.
         if item.name == query || title == query && !matches!(item.kind, Kind::Exercise) {
             found.push((f64::INFINITY, item));

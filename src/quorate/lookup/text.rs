@@ -51,7 +51,14 @@ pub(super) fn words(text: &str) -> Vec<String> {
         rest = &rest[letter.len_utf8()..];
     }
     let words = spaced.split(|letter: char| !letter.is_alphanumeric());
-    words.filter(|word| !word.is_empty()).map(str::to_ascii_lowercase).collect()
+    words.flat_map(split_figure).filter(|word| !word.is_empty()).map(str::to_ascii_lowercase).collect()
+}
+
+/// Separates the number from "fig7" or "Figure8", which would otherwise be taken for a typo.
+fn split_figure(word: &str) -> [&str; 2] {
+    let head = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let is_figure = ["fig", "figure"].iter().any(|name| head.eq_ignore_ascii_case(name));
+    if is_figure { [head, &word[head.len()..]] } else { [word, ""] }
 }
 
 /// The numbers of the figures that a text cites, as in "Figure 7", "fig. 7" or "图 7".
