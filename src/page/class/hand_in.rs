@@ -56,15 +56,19 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
         let question = handout.questions().find(|(own, _)| *own == beat);
         let answer = question.and_then(|(_, question)| question.answers.get(work.first_answer(beat)?));
         let attempt = work.attempted(&handout, beat).filter(|_| is_own);
+        // A tick beside a wrong answer would read as “correct”.
+        let is_wrong = answer.is_some_and(|(_, is_right)| !is_right);
+        let state = if is_wrong { words::INCORRECT } else { states[usize::from(is_done)] };
+        let is_good = is_done && !is_wrong;
         html! {
-            <li key={beat} class={is_done.then_some("good")}>
-                { icon(if is_done { Icon::Check } else { Icon::Dash }) }
+            <li key={beat} class={is_good.then_some("good")}>
+                { icon(if is_good { Icon::Check } else { Icon::Dash }) }
                 <span>
                     { host.authored(handout.story[beat].say.get(lang)) }
                     if let Some((answer, _)) = answer { <b>{ host.authored(answer.get(lang)) }</b> }
                     if let Some(attempt) = attempt { { reopen(props, beat, attempt) } }
                 </span>
-                <small>{ states[usize::from(is_done)].get(lang) }</small>
+                <small>{ state.get(lang) }</small>
             </li>
         }
     });
@@ -152,7 +156,7 @@ fn Name(props: &BodyProps) -> Html {
     html! {
         <form class="share" {onsubmit}>
             <p class="lead">{ if host.read(homework::handout).is_some() { words::WHO_CODES } else { words::WHO_LEAD }.get(lang) }</p>
-            if *has_room { <p class="hint">{ words::KEEP_LINK.get(lang) }</p> } else { { not_saved(lang) } }
+            if *has_room { <p class="lead">{ words::KEEP_LINK.get(lang) }</p> } else { { not_saved(lang) } }
             <div class="note">
                 <label for={NAME}>{ words::YOUR_NAME.get(lang) }</label>
                 <input ref={input} id={NAME} class="text-box" type="text" autocomplete="off" required=true pattern=".*\\S.*" maxlength={STUDENT_MAX.to_string()} />

@@ -27,6 +27,7 @@ crate::words::words! {
     NOT_SAVED: "Your work cannot be saved because browser storage is full or disabled. Copy your link from “Submit” before you close or reload this page.";
     ANSWERED: "answered";
     UNANSWERED: "no answer";
+    INCORRECT: "incorrect";
     SKIPPED: "skipped";
     REACHED: "reached";
     UNREACHED: "not reached";

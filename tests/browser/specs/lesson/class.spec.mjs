@@ -162,7 +162,7 @@ test("a returning student sees the answer that counts and their attempt, and the
   await button(student, "No").click();
   await expect(student.getByText("✓ already reached")).toBeVisible();
   await handIn(student, "reached");
-  await expect(dialog(student).getByRole("listitem").first()).toContainText("Yes");
+  await expect(dialog(student).getByRole("listitem").first()).toContainText(/Yes\s*incorrect/);
   await button(dialog(student), "Open my attempt").click();
   await expect(student.getByRole("heading", { name: "Goal reached!" })).toBeVisible();
   expect(await handIn(student, "reached")).toBe(ann);
@@ -178,8 +178,8 @@ test("a wrong answer waits for the reader, and is recalled on the next visit unl
   const requests = await persistenceRequests(page);
   const ask = async (mode) => {
     await page.goto("about:blank");
-    await open(page, `${linkTo(LESSON)}&open=${mode}`);
-    await page.keyboard.press("PageDown");
+    await page.goto(`${linkTo(LESSON)}&open=${mode}`);
+    await page.getByRole("button", { name: /^Play · / }).press("PageDown");
     await expect(button(page, "Yes")).toBeVisible();
   };
   await ask("watch");
