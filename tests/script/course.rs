@@ -324,7 +324,7 @@ fn a_second_vote_is_found_in_a_node_that_polls() {
 #[test]
 fn a_candidate_must_follow_the_leader_of_its_term() {
     let solution = exercise("election").solution(Lang::En);
-    for design in [&[][..], &["polls"], &["counts ticks"]] {
+    for design in [&[][..], &["polls"], &["counts ticks"], &["pre-vote"]] {
         assert_eq!(sampled(&variant(&solution, design), 0, 0), None, "{design:?}");
         assert_caught(&solution, design, "stays a candidate", "remains a candidate after it hears from");
     }

@@ -47,11 +47,11 @@ fn a_candidate_that_overstates_its_log_is_blamed_instead_of_the_voter() {
     let term = outdated_candidate(&paper(LAST_TERM, "lastLogTerm: this.d.currentTerm"), 0);
     assert_told(
         &term,
-        &["S3 sends `lastLogTerm: 2` to S1, although S3’s log is empty.", "RequestVoteReply ✓"],
+        &["S3 sends “lastLogTerm: 2” to S1, although S3’s log is empty.", "RequestVoteReply ✓"],
     );
     let index =
         outdated_candidate(&paper("lastLogIndex: this.lastIndex", "lastLogIndex: this.lastIndex + 1"), 60);
-    assert_told(&index, &["S3 sends `lastLogIndex: 2` to S1"]);
+    assert_told(&index, &["S3 sends “lastLogIndex: 2” to S1"]);
     assert!([term, index].iter().all(|run| marked(run).contains("broadcast")));
 }
 
@@ -97,7 +97,7 @@ fn assert_traced(rows: &[[&str; 4]]) {
         let source = mutant("log", old, new);
         let failure = failure_of(&source);
         let why = &failure.sentence.en;
-        assert!(why.contains(&format!(" sends `{field}: ")), "{new}: {why}");
+        assert!(why.contains(&format!(" sends “{field}: ")), "{new}: {why}");
         assert!(code(&source, failure.line).contains(line), "{new}: {:?}", failure.line);
     }
 }
@@ -139,4 +139,31 @@ fn a_false_field_is_marked_where_it_is_set_and_not_in_a_helper_that_sends_it() {
     let source = paper(LAST_TERM, "lastLogTerm: 9").replace("this.node.broadcast(", "toAll(this.node, ")
         + "function toAll(node, body) { node.broadcast(body); }";
     assert!(marked(&outdated_candidate(&source, 0)).contains("lastLogTerm: 9"));
+}
+
+#[test]
+fn a_helper_that_sends_all_messages_is_not_marked_for_a_wrong_vote() {
+    let source = paper(" && upToDate", "").replace("this.node.send(", "post(this.node, ")
+        + "function post(node, to, body) { node.send(to, body); }";
+    let run = outdated_candidate(&source, 0);
+    assert_told(&run, &["whose log is less up to date"]);
+    assert_eq!(marked(&run), "");
+}
+
+#[test]
+fn a_second_vote_is_marked_only_if_the_candidates_gave_their_own_names() {
+    let named = mutant("election", "?? from) === from", "?? body.candidateId) === body.candidateId");
+    for (name, vote, is_marked) in [
+        ("node.id", "body.candidateId", false),
+        ("'S1'", "body.candidateId", false),
+        ("node.me", "null", true),
+    ] {
+        let source = named
+            .replace("\"ask\", term", &format!("\"ask\", candidateId: {name}, term"))
+            .replace("votedFor = from", &format!("votedFor = {vote}"));
+        let failure = failure_of(&source);
+        let why = &failure.sentence.en;
+        assert_eq!(failure.line.is_some(), is_marked, "{why}");
+        assert_eq!(why.contains("The mistake may also be in"), !is_marked, "{why}");
+    }
 }

@@ -112,7 +112,8 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
             .detail(words!("Before this step, `node.disk` was {disk}.", disk = short(&step.before.disk)))
             .line(vote.line),
     };
-    Some(finding.decisive(wins(history, candidate)))
+    let suspect = [step, first].into_iter().find_map(|it| misstatements::identity(history, it));
+    Some(finding.decisive(wins(history, candidate)).unless_misled(history, suspect))
 }
 
 /// A vote for a candidate with an old term or an old log.

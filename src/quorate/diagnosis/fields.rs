@@ -43,7 +43,7 @@ impl Field {
             return if is_of_entry { Meaning::EntryTerm } else { Meaning::Unknown };
         }
         let meanings: [(&[&str], _); 6] = [
-            (&["conflict", "applied", "time"], Meaning::Unknown),
+            (&["conflict", "applied", "time", "total"], Meaning::Unknown),
             (&["commit"], Meaning::Commit),
             (&["prev", "prefix", "after"], Meaning::Previous),
             (&["round", "seq", "probe", "read"], Meaning::Round),

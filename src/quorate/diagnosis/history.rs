@@ -17,6 +17,7 @@ pub(super) struct History<'a> {
     pub run: &'a dyn Cluster,
     pub violation: Option<&'a Violation>,
     pub exercise: Option<&'static str>,
+    pub source: &'a str,
     /// The steps that start an election: the node moves to a term that it has not learned from a message.
     pub campaigns: Vec<&'a Step>,
     /// The steps in which a node becomes the leader or decides.
@@ -84,6 +85,7 @@ impl<'a> History<'a> {
         steps: &'a [Step],
         run: &'a dyn Cluster,
         exercise: Option<&'static str>,
+        source: &'a str,
         budget: &'a Cell<u32>,
     ) -> Self {
         let known =
@@ -100,6 +102,7 @@ impl<'a> History<'a> {
             run,
             violation: run.violations().first(),
             exercise,
+            source,
             campaigns: all().filter(|step| !step.is_lost && step.after.term > known(step)).collect(),
             wins: all().filter(|step| step.takes_lead() || step.decides()).collect(),
         };
@@ -246,6 +249,12 @@ impl<'a> History<'a> {
         let senders =
             self.between(first, last).filter_map(|it| self.sender(it).filter(|sender| counts(it, sender)));
         senders.map(|sender| sender.node).chain([last.node]).collect()
+    }
+
+    /// Whether a line sends messages of several types. It then only passes on what its callers have decided.
+    pub fn is_send_helper(&self, line: u32) -> bool {
+        let mut sent = self.steps.iter().flat_map(|step| &step.sent).filter(|sent| sent.line == line);
+        sent.next().is_some_and(|first| sent.any(|it| !it.has_type_of(first)))
     }
 
     pub fn is_quorum(&self, nodes: NodeSet) -> bool {

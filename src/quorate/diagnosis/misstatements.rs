@@ -33,7 +33,7 @@ impl<'a> Suspect<'a> {
     fn new(history: &History<'a>, receipt: &'a Step, field: &Field, truth: &Words, rule: Text) -> Self {
         let fact = history.sender(receipt).map(|sender| {
             words!(
-                "{node} sends `{name}: {value}` to {peer}, although {truth}.",
+                "{node} sends “{name}: {value}” to {peer}, although {truth}.",
                 node = sender.node,
                 name = short(&field.name),
                 value = field.value.to_string(),
@@ -140,6 +140,16 @@ pub(super) fn request<'a>(history: &History<'a>, step: &'a Step, is_granted: boo
         .if_index(history, &index, |index| {
             ((stated, index) >= (own.term.0.into(), own.index.0.into())) == is_granted
         })
+}
+
+/// A request for a vote whose `candidateId`, which the script reads, is missing or names another node.
+pub(super) fn identity<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
+    let (message, candidate) = (step.message()?, history.candidate(step)?.node.to_string());
+    let is_false = |name: &&str| match message.body[name].as_str() {
+        Some(stated) => stated != candidate,
+        None => message.body[name].is_null() && history.source.contains(&format!(".{name}")),
+    };
+    ["candidateId", "candidate_id"].iter().any(is_false).then(|| Suspect::unclear(step))
 }
 
 /// An append whose entries, or whose preceding entry, are not those of the leader's log.

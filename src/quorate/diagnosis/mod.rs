@@ -100,7 +100,8 @@ pub(crate) struct Diagnosis {
 impl Diagnosis {
     /// Diagnoses the first violation of a run. Without one, the caller must know that a requirement is not met.
     pub fn of(scenario: &Scenario, run: &dyn Cluster) -> Option<Self> {
-        let exercise = exercise_of(scenario.script()?).map(|exercise| exercise.id);
+        let source = scenario.script()?;
+        let exercise = exercise_of(source).map(|exercise| exercise.id);
         let violation = run.violations().first();
         let is_defect = crate::script::defect(run).is_some_and(|(_, defect)| Some(defect) == violation);
         let loses_disk = run
@@ -119,7 +120,7 @@ impl Diagnosis {
         let replay =
             Replay::of(&scenario.settings, run, violation.map_or(run.trace().events(), |it| it.event))?;
         let budget = Cell::new(VISITS_MAX);
-        let history = History::new(&replay.steps, run, exercise, &budget);
+        let history = History::new(&replay.steps, run, exercise, source, &budget);
         let Finding { step, fact, details, rule, line, probe, field, .. } =
             find(&history, exceeded, replay.is_complete)?;
         Some(Self {
@@ -129,11 +130,9 @@ impl Diagnosis {
             fact,
             details,
             rule: exercise.map(|_| rule),
-            line: field.and_then(|(sent, name)| sent.line_of(&name, scenario.script()?)).or_else(|| {
-                call_start(
-                    scenario.script()?,
-                    probe.and_then(|probe| replay.line(step.index, &probe)).or(line)?,
-                )
+            line: field.and_then(|(sent, name)| sent.line_of(&name, source)).or_else(|| {
+                let line = line.filter(|line| !history.is_send_helper(*line));
+                call_start(source, probe.and_then(|probe| replay.line(step.index, &probe)).or(line)?)
             }),
         })
     }

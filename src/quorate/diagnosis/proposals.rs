@@ -148,12 +148,7 @@ pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Optio
         "A proposer needs more than half of the total weight. Only responses that grant its \
          current proposal and round count, and each counts once."
     );
-    Some(
-        Finding::new(step, fact, rule)
-            .detail(invalid)
-            .line(step.sent.first().map(|it| it.line))
-            .probe(Probe::Quorum),
-    )
+    Some(Finding::new(step, fact, rule).detail(invalid).probe(Probe::Quorum))
 }
 
 /// Two values were decided, each with a quorum. Reports the second response of a node that is in both quorums.

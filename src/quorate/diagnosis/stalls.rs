@@ -163,12 +163,16 @@ pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(last_refusal(history, step)))
 }
 
-/// A candidate hears from the leader of its term, but remains a candidate until it starts another election.
+/// A candidate hears from the leader of its term, but remains a candidate until it times out and starts another election.
 pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.after.term);
     let peer = history.heartbeat(step).filter(|it| it.after.term == term && step.after.is_candidate)?.node;
     let next = history.onward(step).find(|it| !it.after.is_candidate || it.after.term > term)?;
-    history.campaign(next).filter(|it| it.index == next.index)?;
+    // With pre-votes, the new term begins some steps after the timeout.
+    let campaign = history.campaigns.iter().find(|it| it.node == node && it.before.term == term)?;
+    if !matches!(next.input, Input::Timer { .. }) && campaign.index != next.index {
+        return None;
+    }
     let fact = words!(
         "{node} remains a candidate after it hears from {peer}, the leader of its term {term}.",
         node,
@@ -179,7 +183,7 @@ pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Optio
         "A candidate that hears from the leader of its own term must become a follower and restart its \
          election timeout."
     );
-    let result = words!("At {ms} ms, it starts another election.", ms = ms(next));
+    let result = words!("At {ms} ms, it starts another election.", ms = ms(campaign));
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(result))
 }
 
