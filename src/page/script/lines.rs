@@ -4,7 +4,7 @@ use quorate::model::Time;
 use quorate::script::{defect, line_of, line_of_message};
 use quorate::session::{Selection, Session};
 use quorate::sim::Kind;
-use quorate::tell::wrong_line;
+use quorate::tell::{wrong_event, wrong_line};
 
 /// The event and the line of the step that went wrong.
 fn wrong_step(session: &Session) -> Option<(u32, u32)> {
@@ -33,6 +33,11 @@ pub(super) fn cause(session: &Session, sought: Option<usize>) -> Option<u32> {
     // No step is marked before the run has begun, so that code opens at its top.
     let step = records.rev().filter(|_| session.frame().at > Time(0));
     let sends = step.clone().filter(|record| run.trace().records()[*record].kind == Kind::Send);
-    let wrong = || wrong_step(session).filter(|(wrong, _)| *wrong == event).map(|(_, line)| line);
-    chosen.or_else(|| of_selection(session)).or_else(wrong).or_else(|| sends.chain(step).find_map(line))
+    chosen.or_else(|| of_selection(session)).or_else(|| {
+        // At the step that went wrong, any highlighted line would look like the mistake.
+        if session.computing().is_none() && wrong_event(session.focused().scenario(), run) == Some(event) {
+            return wrong_step(session).map(|(_, line)| line);
+        }
+        sends.chain(step).find_map(line)
+    })
 }

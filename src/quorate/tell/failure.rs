@@ -39,6 +39,13 @@ pub fn wrong_line(scenario: &Scenario, run: &dyn Cluster) -> Option<(u32, u32)> 
     diagnosis(scenario, run).and_then(|found| Some((found.event, found.line?)))
 }
 
+/// The event of that step, even if no line can be blamed for it.
+#[doc(hidden)]
+#[must_use]
+pub fn wrong_event(scenario: &Scenario, run: &dyn Cluster) -> Option<u32> {
+    diagnosis(scenario, run).map(|found| found.event)
+}
+
 /// Whether this is a finished run of a script. A story is left to its author, who may want the reader to find the bug.
 fn applies(scenario: &Scenario, run: &dyn Cluster) -> bool {
     scenario.script().is_some() && scenario.story.is_empty() && run.memo().is_some()

@@ -20,7 +20,7 @@ mod why;
 mod won;
 
 pub use causes::{Cause, causes};
-pub use failure::{fill_failures, wrong_line};
+pub use failure::{fill_failures, wrong_event, wrong_line};
 pub use pace::{Reader, approach, hurry, reading_ms};
 pub use poster::poster;
 pub use why::{Topic, Why};

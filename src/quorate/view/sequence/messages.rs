@@ -245,7 +245,9 @@ impl<'a> Builder<'a> {
             .is_some_and(|kind| kind.needs != Needs::Nothing || kind.log.is_some());
         let (kind, text) = match reply.zip(round) {
             Some((reply, _)) if reply.part == Part::Refusal => {
-                (MarkKind::Refusal, if has_note { String::new() } else { self.texts.label(reply) })
+                // The mark has a cross of its own.
+                let label = || self.texts.label(reply).trim_end_matches(" ✗").to_owned();
+                (MarkKind::Refusal, if has_note { String::new() } else { label() })
             }
             Some((reply, round)) if is_declared => {
                 let kind = if reply.is_counted { MarkKind::Counted } else { MarkKind::Uncounted };

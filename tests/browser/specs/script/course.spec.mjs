@@ -66,6 +66,15 @@ test("a failure shows its rounds, with the heartbeat that a candidate ignores", 
   await failTest(page);
   await expect(result(page).getByRole("status")).toContainText("S2 remains a candidate after it hears from S1");
   await expect(sequence).toHaveAttribute("aria-pressed", "true");
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await expect(async () => {
+    await page.keyboard.press("ArrowRight");
+    await settled(page);
+    expect(await page.locator(".say h2").textContent()).toContain("remains a candidate");
+  }).toPass({ intervals: [100] });
+  // The line that sent the heartbeat is correct.
+  await expect(page.locator(".cm-cause, .cm-defect")).toHaveCount(0);
+  await expect(page.locator(".sq-view")).not.toContainText("✗");
   await page.keyboard.press("End");
   await expect(page.locator(".sq-view").getByRole("listitem")).toContainText([/Ask, term 1/, /Ask, term 1/, /Heartbeat, term 1/, /Ask, term 2/]);
   await expect(page.locator(".sq-view")).not.toContainText("omitted");
