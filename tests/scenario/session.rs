@@ -326,3 +326,24 @@ fn what_would_be_too_large_for_a_document_is_not_added() {
     assert!(text.len() <= DOCUMENT_MAX && text.len() > DOCUMENT_MAX * 4 / 5, "{}", text.len());
     assert_eq!(from_json(&text).as_ref(), Ok(&**session.scenario()));
 }
+
+#[test]
+fn a_run_that_was_paused_at_an_explanation_plays_on_at_once() {
+    let mut session = Session::new(quorate::scenario::find("raft/in-both").expect("a story").clone(), None);
+    session.apply(Action::Play);
+    while session.playback().playing {
+        session.tick(16.0, || true);
+    }
+    let asked_at = session.frame().at;
+    let mut moves_after = |actions: &[Action]| {
+        for action in actions {
+            session.apply(action.clone());
+        }
+        for _ in 0..10 {
+            session.tick(16.0, || true);
+        }
+        session.frame().at > asked_at
+    };
+    assert!(!moves_after(&[Action::Answer(0)]));
+    assert!(moves_after(&[Action::Pause, Action::Play]));
+}

@@ -192,6 +192,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         };
         html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
     };
+    let has_logs = host.read(|session| session.run().plan().logs.iter().any(|log| !log.is_empty()));
     let is_live = host.read(Session::is_live);
     let has_transport = host.read(sandbox::is_open)
         && !(host.is_embedded() && host.page().asked().controls == Controls::None);
@@ -205,7 +206,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         *focused.borrow_mut() = event.related_target().is_none();
     });
     html! {
-        <main class={classes!("watch-main", is_alone.then_some("alone"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
+        <main class={classes!("watch-main", is_alone.then_some("alone"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
                 <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {controls} />
             </section>
@@ -381,14 +382,11 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
             Some((words::WATCH_IT_HAPPEN.get(lang).to_owned(), again))
         }
         (None, None) if !seen.playing && !is_last && seen.telling.as_ref().is_some_and(is_wrong) => {
-            let (host, resumes) = (host.clone(), !seen.at_end && props.mode != Mode::Present);
-            let dismiss = Callback::from(move |_: MouseEvent| {
-                if resumes {
-                    host.act(Action::Play);
-                }
-                host.act(Action::Tell(1));
-            });
-            Some((words::GOAL_ON.get(lang).to_owned(), dismiss))
+            let resumes = !seen.at_end && props.mode != Mode::Present;
+            Some((
+                words::GOAL_ON.get(lang).to_owned(),
+                act(if resumes { Action::Play } else { Action::Tell(1) }),
+            ))
         }
         (None, None) if seen.left => Some((words::GOAL_TRY.get(lang).to_owned(), act(Action::Tell(0)))),
         (None, None) if seen.fresh && !seen.playing => {

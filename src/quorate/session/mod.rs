@@ -459,7 +459,10 @@ impl Session {
         match action {
             Action::Toggle if self.playback.playing => self.set_playing(false),
             Action::Toggle | Action::Play => self.play(),
-            Action::Pause => self.set_playing(false),
+            Action::Pause => {
+                self.narrator.pause();
+                self.set_playing(false);
+            }
             Action::Tell(by) if self.is_live() => self.step(by),
             Action::Step(by) => {
                 self.step(by);

@@ -205,6 +205,14 @@ impl Narrator {
         true
     }
 
+    /// A reader who pauses at the explanation of an answer reads it then, so the run later continues without a delay.
+    pub(super) fn pause(&mut self) {
+        if self.stop().and_then(|stop| stop.said.beat()).is_some_and(|beat| self.answers.contains_key(&beat))
+        {
+            self.left_ms = 0.0;
+        }
+    }
+
     /// The moment of the first unanswered question between the present stop and the moment on show: the
     /// reader must not see beyond it.
     pub(super) fn barrier(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Moment> {
