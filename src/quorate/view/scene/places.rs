@@ -32,6 +32,8 @@ const DOT: f64 = 14.0;
 pub(super) const STEP: f64 = 0.96;
 /// The gain in zoom for which a row is turned into a column, or back.
 const TURN: f64 = 1.3;
+/// The least width of logs that the scenario gives, in slots.
+const GIVEN_SLOTS: u8 = 9;
 /// The room at each edge.
 const MARGIN: f64 = 12.0;
 
@@ -257,7 +259,7 @@ impl Needs {
             aside: match &scene.aside {
                 Aside::Nothing => None,
                 Aside::Logs(table) => {
-                    Some((Beside::Logs(if table.is_given { 9 } else { 5 }), table.rows.len()))
+                    Some((Beside::Logs(if table.is_given { GIVEN_SLOTS } else { 5 }), table.rows.len()))
                 }
                 Aside::Chosen(_) => Some((Beside::Chosen, 1)),
                 Aside::Levels(..) => Some((Beside::Levels, 1)),
@@ -303,11 +305,23 @@ impl Needs {
         // The bars of stakes are as easy to read for any number of nodes.
         let has_bars = matches!(self.aside, Some((Beside::Stakes, _)));
         let is_spare = self.aside.is_some() && !has_bars;
+        // A run that starts from given logs is about those logs, so the nodes lose their detail first.
+        let with_given_logs = || self.has_given_logs().then(|| fit(true, None))?;
         detailed(true)
             .or_else(|| self.squeezed())
+            .or_else(|| with_given_logs().filter(|places| places.sizes.scale >= READABLE))
             .or_else(|| is_spare.then(|| detailed(false))?)
             .or_else(|| has_bars.then(|| fit(true, None))?)
             .or_else(|| fit(false, None))
+    }
+
+    fn has_given_logs(&self) -> bool {
+        matches!(self.aside, Some((Beside::Logs(GIVEN_SLOTS), _)))
+    }
+
+    /// Whether a ring of plain circles may be flattened to leave room for given logs.
+    fn is_flat(&self, detail: Detail) -> bool {
+        detail.has_aside && detail.rows.is_none() && self.has_given_logs()
     }
 
     /// Whether the scene is one ring of a few nodes, with at most two clients.
@@ -369,7 +383,7 @@ impl Needs {
         let (sizes, size, cross) = (places.sizes, [places.size.0, places.size.1], 1 - main);
         let (scale, room, clients) = (sizes.scale, size[cross] - 2.0 * MARGIN, self.clients_shown(&places));
         // On a phone, two clients have room in the corners above a ring.
-        let in_corners = (main == 1 || is_squeezed) && self.is_small_ring();
+        let in_corners = (main == 1 || is_squeezed) && self.is_small_ring() && !self.is_flat(detail);
         let mut parts = Vec::new();
         if clients > 0 && !in_corners {
             let cell = [sizes.client.0, sizes.client.1];
@@ -492,7 +506,7 @@ impl Needs {
         places: &mut Places,
         main: usize,
         room: f64,
-        Detail { has_aside, is_squeezed, .. }: Detail,
+        detail @ Detail { has_aside, is_squeezed, .. }: Detail,
     ) -> Option<Part> {
         let (sizes, cross, count) = (places.sizes, 1 - main, need.nodes.len());
         let scale = sizes.scale;
@@ -531,7 +545,8 @@ impl Needs {
         let mut span = [0.0; 2];
         span[cross] = Some(wanted(cross).min(across)).filter(|span| *span >= 0.0)?;
         let least = pattern::least_span(&points, cell, main, span[cross], places.is_plain)?;
-        span[main] = if is_ring && !is_squeezed { least.max(span[cross] * [0.8, 0.55][main]) } else { least };
+        let aspect = [0.8, if self.is_flat(detail) { 0.3 } else { 0.55 }][main];
+        span[main] = if is_ring && !is_squeezed { least.max(span[cross] * aspect) } else { least };
         let roomy = if is_ring { (span[cross] * [1.35, 1.0][main]).max(least * 1.7) } else { wanted(main) };
         let gap = match (main, places.is_plain) {
             (_, true) => (16.0, 60.0),

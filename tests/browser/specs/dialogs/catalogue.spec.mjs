@@ -71,3 +71,9 @@ test("the search finds a figure, names an absent protocol, and leads to Lamport 
   await page.getByRole("combobox", { name: "Logical clocks" }).selectOption("Lamport clocks");
   await expect(page.getByRole("region", { name: "Diagram" })).toContainText("Lamport clocks (heartbeats not counted).");
 });
+
+test("a phone shows the seven logs of Figure 7", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto("./#scenario=raft/figure-7&open=watch");
+  await expect(page.getByRole("region", { name: "Diagram" }).locator(".sc-log")).toHaveCount(7);
+});
