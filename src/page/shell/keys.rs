@@ -75,7 +75,8 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     if target.as_ref().is_some_and(|target| scrolls(target, &key)) {
         return Asked::Nothing;
     }
-    let steers = within("[role=tab], [role=slider], summary");
+    // A clicker still works after the presenter has unfolded a part of a menu.
+    let steers = within("[role=tab], [role=slider]") || mode != Mode::Present && within("summary");
     let clicks = within("button, a, summary, input, [role=button], [role=switch]");
     let tells = mode != Mode::Workbench && !host.read(Session::is_live);
     let is_detour = mode != Mode::Workbench && host.read(|session| session.interrupted().is_some());
@@ -118,7 +119,9 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
         "l" if mode == Mode::Workbench => Asked::Lesson,
         // In full screen, the browser keeps Escape to itself.
         "l" | "L" if is_detour => act(host, Action::Revert),
-        "Escape" if is_detour && veil == Veil::None && !dom::has(".pic-popover") => act(host, Action::Revert),
+        "Escape" if is_detour && veil == Veil::None && !dom::has(".pic-popover, dfn:is(:hover, :focus)") => {
+            act(host, Action::Revert)
+        }
         "c" => on_node(host, Edit::Crash),
         "r" => on_node(host, Edit::Recover),
         "+" | "=" => faster(host, 1.6),

@@ -137,6 +137,9 @@ impl Session {
             self.return_if_opened(&scenario);
         }
         self.change_by(scope, scenario, gesture);
+        if scope == Scope::Now && self.is_presented && self.is_live() {
+            self.when_computed(Self::wait_at_fault);
+        }
         if let Some(last) = self.undo.last_mut() {
             last.side = fork::changed_side(&last.scenario, &self.scenario).filter(|_| scope != Scope::Words);
         }
@@ -161,6 +164,9 @@ impl Session {
     /// next one.
     fn present(&self) -> Time {
         let at = self.frame().at;
+        if self.is_selection_due() {
+            return Time(at.0.saturating_sub(1));
+        }
         let next = if self.labs().any(|lab| lab.has_events_at(at)) { Time(at.0 + 1) } else { at };
         self.within(next)
     }

@@ -3,14 +3,19 @@
 //! A caption is read from the trace up to the playhead only, so it cannot give away a later step.
 
 use crate::model::picture::Layout;
-use crate::model::{Lang, NodeSet, Notice, Time, Tone, said};
+use crate::model::{Lang, NodeSet, Notice, Span, Time, Tone, said};
 use crate::rounds::{Message, Part, Round, Rounds};
 use crate::scenario::Words;
-use crate::sim::{Cluster, Frame, Kind, Record};
+use crate::sim::{Cluster, Detail, Frame, Health, Kind, Loss, Record, Sieve};
 use crate::view::scene::wording::Wording;
 use crate::view::sequence::{Texts, window};
 use crate::view::{has_sentence, names, of_record};
 use std::ops::{Range, RangeInclusive};
+
+/// The time before a timeout at which the run waits. Timeouts are random, so an audience must see the timers to predict one.
+const COUNTDOWN: Span = Span::ms(10);
+/// The most timers that a caption lists.
+const TIMERS_MAX: usize = 7;
 
 /// What has just happened in a live run.
 #[derive(Clone, Debug, PartialEq)]
@@ -57,16 +62,72 @@ fn is_step(run: &dyn Cluster, all: &Rounds, event: u32) -> bool {
     let refuses = |record: &Record| {
         record.sends().is_some_and(|message| run.spec().messages[usize::from(message.code)].tone == Tone::No)
     };
+    // Such as the rejection of a heartbeat, when its sender has stepped down already.
+    let is_ignored = |message: &Message| {
+        message.round.is_none()
+            && refuses(&run.trace().records()[message.sent])
+            && !run.spec().rounds.is_empty()
+            && records.iter().all(|record| record.kind != Kind::Send)
+    };
     let cause = &records[0];
     let receives = cause.kind == Kind::Arrive
         && cause.peer != cause.node
         && (notice(run, cause) > Notice::Routine || records.iter().any(refuses))
         && (is_told(Notice::Step) || records.iter().all(|record| record.rule().is_none()))
-        && !arrival(all, &places).is_some_and(|message| is_late(all, message));
+        && !arrival(all, &places).is_some_and(|message| is_late(all, message) || is_ignored(message));
     receives
+        || is_dropped(cause)
         || is_told(Notice::Notable)
         || is_told(Notice::Step) && records.iter().any(changes_role)
         || begun(run, all, &places).is_some()
+}
+
+fn is_dropped(record: &Record) -> bool {
+    matches!(record.detail(), Detail::Vanish { why: Loss::Hand, .. })
+}
+
+/// Whether a node takes another role in some records, and not just another epoch.
+fn takes_new_role(run: &dyn Cluster, places: &Range<usize>) -> bool {
+    let records = run.trace().records();
+    let role =
+        |record: &Record| if let Detail::Role { role, .. } = record.detail() { Some(role) } else { None };
+    records[places.clone()].iter().filter(|record| record.kind == Kind::Role).any(|new| {
+        let old = run.trace().last(0..places.start, &Sieve::of(&[Kind::Role]).at(new.node), &mut |_, _| true);
+        old.is_some_and(|old| role(&records[old]) != role(new))
+    })
+}
+
+/// The time at which the run waits before a step, if that step is the timeout of a timer in the diagram.
+pub(crate) fn countdown_to(run: &dyn Cluster, step: u32) -> Option<Time> {
+    let cause = run.trace().event(step).first()?;
+    let Detail::Timer { timer } = cause.detail() else { return None };
+    let is_shown = run.spec().timers.get(usize::from(timer))?.shown;
+    cause.at().0.checked_sub(COUNTDOWN.0).filter(|_| is_shown).map(Time)
+}
+
+/// Lists the timers if one is about to run out. They are in the order of the nodes, so that the audience finds the first.
+fn countdown(frame: &Frame) -> Option<LiveStep> {
+    let up = frame.nodes.iter().filter(|node| node.health == Health::Up);
+    let timers: Vec<_> =
+        up.filter_map(|node| Some((node.id, node.timer?.1.fires_at.0.checked_sub(frame.at.0)?))).collect();
+    timers.iter().find(|(_, left)| *left == COUNTDOWN.0)?;
+    let is_soon = |left: u64| timers.iter().filter(|(_, other)| *other < left).count() < TIMERS_MAX;
+    let detail = Words::each(|lang| {
+        let listed = timers.iter().filter(|(_, left)| is_soon(*left));
+        let listed =
+            listed.map(|(node, left)| said!(lang, "{ms} ms for {node}", ms = left.div_ceil(1_000), node));
+        said!(
+            lang,
+            "Time left until a timeout: {timers}.",
+            timers = Vec::from_iter(listed).join(lang.marks().comma)
+        )
+    });
+    Some(LiveStep {
+        event: frame.event,
+        nodes: NodeSet::EMPTY,
+        headline: Words::each(|lang| said!(lang, "Time passes. What happens next?")),
+        detail,
+    })
 }
 
 fn arrival<'a>(all: &'a Rounds, records: &Range<usize>) -> Option<&'a Message> {
@@ -110,7 +171,10 @@ pub(crate) fn current(run: &dyn Cluster, frame: &Frame) -> Option<u32> {
 
 /// Describes the step at the playhead. A violation is left to the status.
 pub(super) fn describe(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Option<LiveStep> {
-    let event = current(run, frame).filter(|event| run.violations().iter().all(|own| own.event != *event))?;
+    let Some(event) = current(run, frame) else { return countdown(frame) };
+    if run.violations().iter().any(|violation| violation.event == event) {
+        return None;
+    }
     let (records, places) = (run.trace().event(event), records_of(run, &(event..=event)));
     let all = rounds_until(run, &records_of(run, &(event..=frame.event)));
     let (cause, message) = (records.first()?, arrival(&all, &places));
@@ -120,28 +184,41 @@ pub(super) fn describe(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Opt
         let told = records.iter().enumerate().skip(first).filter(|(_, record)| has_sentence(record, run));
         told.max_by_key(|(_, record)| (notice(run, record), of_record(record, run, Lang::En).text.len()))
     };
-    let main = main_from(0);
+    // A new role matters most, and the rule that leads to it comes before what the node does in that role.
+    let has_new_role = takes_new_role(run, &places);
+    let main = main_from(0).and_then(|(index, best)| {
+        let is_equal = |record| has_sentence(record, run) && notice(run, record) == notice(run, best);
+        records.iter().enumerate().find(|(own, record)| *own == index || has_new_role && is_equal(record))
+    });
     let sequel = main
-        .filter(|(_, record)| notice(run, record) == Notice::Notable)
+        .filter(|(_, record)| has_new_role || notice(run, record) == Notice::Notable)
         .and_then(|(index, _)| main_from(index + 1))
         .filter(|(_, record)| notice(run, record) > Notice::Routine);
-    let fact = message.map(|own| own.fact).or_else(|| records.iter().find_map(Record::sends));
+    let fact = records.iter().find_map(|record| run.trace().sending(record)?.sends());
     let headline = Words::each(|lang| {
         let name = fact.as_ref().map_or("", |fact| names::message_word(run.spec(), fact));
         match (main, message) {
             (Some((_, record)), _) => of_record(record, run, lang).text,
+            _ if is_dropped(cause) => said!(
+                lang,
+                "{name} from {from} to {to} is dropped.",
+                name,
+                from = cause.peer,
+                to = cause.node
+            ),
             (None, Some(Message { from, to, .. })) => {
                 said!(lang, "{to} receives {name} from {from}.", to, name, from)
             }
             (None, None) => said!(lang, "{from} sends {name}.", from = cause.node, name),
         }
     });
-    let detail = Words::each(|lang| match (sequel, round.filter(|round| round.tally().is_some())) {
+    let detail = Words::each(|lang| match (sequel, round.and_then(|round| Some((round, round.tally()?)))) {
         (Some((_, record)), _) => of_record(record, run, lang).text,
-        (None, Some(round)) => {
+        (None, Some((round, tally))) => {
             let words = Wording::new(run, layout, lang);
             let texts = Texts::new(&words, &all);
-            [texts.title(round), texts.summary(round)].join(lang.marks().colon)
+            let (title, votes) = (texts.title(round), texts.summary(round));
+            said!(lang, "{title}, as counted by {node}: {votes}", title, node = tally.node, votes)
         }
         (None, None) => String::new(),
     });

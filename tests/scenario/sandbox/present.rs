@@ -1,6 +1,7 @@
 //! A question from the audience is answered live, step by step, and the lesson then continues where it was left.
 
 use super::*;
+use quorate::session::{Selection, Touch};
 
 fn presented(id: &str, steps: usize) -> Session {
     let mut session = Session::new(read(id).expect("a lesson"), None);
@@ -42,9 +43,10 @@ fn each_vote_after_a_crash_is_a_step_and_the_old_leader_stays_down() {
     let mut session = lecture();
     act(&mut session, Edit::Crash(LEADER));
     assert_eq!(caption(&session), "S4 crashes. | ");
-    captions_until(&mut session, "times out");
+    let waiting = captions_until(&mut session, "S2 times out");
+    assert!(waiting.len() == 3 && waiting[1].contains(" 10 ms for S2"), "{waiting:#?}");
     let election = captions_until(&mut session, "becomes the leader");
-    assert!(election[0].ends_with("Election, term 2: 1 of 5, needs 3"), "{election:#?}");
+    assert!(election[0].ends_with("Election, term 2, as counted by S2: 1 of 5, needs 3"), "{election:#?}");
     assert_eq!([count(&election, "has not voted yet"), count(&election, "✓")], [3, 0], "{election:#?}");
     session.apply(Action::Play);
     play(&mut session, 3_000);
@@ -69,6 +71,54 @@ fn a_follower_that_is_timed_out_deposes_the_leader_in_a_later_step() {
     act(&mut session, Edit::Timeout(NodeId(0), timer));
     assert!(caption(&session).starts_with("S1 times out") && session.frame().nodes[LEADER.index()].leads);
     captions_until(&mut session, "S4 steps down");
+}
+
+#[test]
+fn the_loser_of_a_contested_election_is_seen_to_give_up() {
+    let mut session = lecture();
+    let timer = session.run().spec().timer("Election").expect("a timer");
+    (0..2).for_each(|node| act(&mut session, Edit::Timeout(NodeId(node), timer)));
+    let election = captions_until(&mut session, "S1 recognises S2 as the leader");
+    assert_eq!([count(&election, "has not voted yet"), count(&election, "rejects")], [3, 5], "{election:#?}");
+}
+
+#[test]
+fn a_paused_leader_resumes_before_it_learns_of_its_successor() {
+    let mut session = lecture();
+    act(&mut session, Edit::Pause(LEADER));
+    captions_until(&mut session, "becomes the leader");
+    act(&mut session, Edit::Recover(LEADER));
+    assert!(caption(&session).starts_with("S4 resumes") && session.frame().nodes[LEADER.index()].leads);
+    captions_until(&mut session, "S4 steps down");
+}
+
+#[test]
+fn a_vote_that_has_not_been_shown_can_be_prevented_in_the_same_instant() {
+    const VOTER: NodeId = NodeId(4);
+    for drops in [false, true] {
+        // S3 has voted for S4, whose request reaches S5 at the same time.
+        let mut session = presented("raft/partitioned-leader", 7);
+        let request =
+            session.frame().flights.iter().find(|flight| (flight.from, flight.to) == (LEADER, VOTER));
+        let request = request.expect("a request").name();
+        let (selection, edit, text) = match drops {
+            true => (
+                Selection::Message(request),
+                Edit::Touch(request, Touch::Drop),
+                "RequestVote from S4 to S5 is dropped.",
+            ),
+            false => (Selection::Node(VOTER), Edit::Crash(VOTER), "S5 crashes."),
+        };
+        session.apply(Action::Select(selection));
+        act(&mut session, edit);
+        let captions = captions_until(&mut session, "times out");
+        assert!(captions[0].starts_with(text), "{captions:#?}");
+        assert_eq!(
+            [count(&captions, "S3 votes"), count(&captions, "becomes the leader")],
+            [1, 0],
+            "{captions:#?}"
+        );
+    }
 }
 
 #[test]
@@ -110,7 +160,8 @@ fn every_sandbox_has_the_same_steps_in_both_directions() {
     for entry in PROTOCOLS {
         let mut session = live(Scenario::sandbox(entry), None);
         session.set_presented(true);
-        act(&mut session, Edit::Crash(NodeId(1)));
+        // The client of an atomic commit asks S2, without which nothing would happen.
+        act(&mut session, Edit::Crash(NodeId(2)));
         assert!(!session.playback().playing);
         let mut steps = Vec::new();
         while session.live_step().is_some() && steps.len() < 25 {

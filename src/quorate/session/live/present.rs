@@ -7,8 +7,9 @@ use super::STEP_MAX;
 use crate::model::Time;
 use crate::scenario::{Scenario, Words};
 use crate::session::compute::STOPPED;
+use crate::session::lab::time_of;
 use crate::session::{Action, Changed, Selection, Session};
-use crate::sim::Moment;
+use crate::sim::{Kind, Moment};
 use crate::status::{LiveStep, steps};
 use std::rc::Rc;
 
@@ -67,6 +68,40 @@ impl Session {
             || self.is_presented && self.task.is_none() && self.scenario.cluster.is_none() && !self.is_large()
     }
 
+    /// Whether the selected node or message is still to take its turn in the present instant. With equal delays, several
+    /// steps share an instant, and an action after it would come too late to stop what the audience has not seen yet.
+    pub(in crate::session) fn is_selection_due(&self) -> bool {
+        let node = match self.selection {
+            Selection::Node(node) => node,
+            Selection::Message(name) => name.to,
+            Selection::Nothing | Selection::Fault(_) | Selection::Violation(_) | Selection::Stuck(_) => {
+                return false;
+            }
+        };
+        let (trace, frame) = (self.run().trace(), self.frame());
+        let (shown, later) = trace.records().split_at(trace.records_until(frame.event));
+        // An action before the instant must not undo a step of the node, or replace another action.
+        let is_final = shown.iter().rev().take_while(|record| record.at() == frame.at).any(|record| {
+            self.selection == Selection::Node(record.node) || matches!(record.kind, Kind::Fault | Kind::Hand)
+        });
+        let mut due = later.iter().take_while(|record| record.at() == frame.at);
+        self.is_presented
+            && self.acts_live()
+            && !is_final
+            && due.any(|record| record.kind == Kind::Arrive && record.node == node)
+    }
+
+    /// Goes back to the fault or repair that was just made. More may happen in its instant: a node that resumes handles
+    /// all its queued messages at once.
+    pub(in crate::session) fn wait_at_fault(&mut self) {
+        let (trace, frame) = (self.run().trace(), self.frame());
+        let shown = trace.records()[..trace.records_until(frame.event)].iter().enumerate().rev();
+        let mut instant = shown.take_while(|(_, record)| record.at() == frame.at);
+        if let Some((fault, _)) = instant.find(|(_, record)| record.kind == Kind::Fault) {
+            self.go(Moment::Event(trace.event_of(fault)));
+        }
+    }
+
     /// Makes the session live for an accepted action, and returns the edited scenario as a live one.
     pub(in crate::session) fn begin_detour(&mut self, edited: Scenario) -> Scenario {
         let since = self.playback.wanted;
@@ -97,8 +132,13 @@ impl Session {
         self.grow_past(self.end());
         self.settle();
         match if is_forward { Some(self.next_step()) } else { self.previous_step() } {
+            // Going to the latest event does not by itself undo the time that has passed since.
+            Some(Moment::Event(event)) if event == self.frame().event => {
+                self.go(Moment::Time(time_of(self.run().trace(), event)));
+            }
             Some(moment) => self.go(moment),
-            None => self.end_detour(),
+            None if self.detour.is_some() => self.end_detour(),
+            None => self.open_state_editor_if_question(),
         }
     }
 
@@ -109,7 +149,8 @@ impl Session {
         loop {
             let events = self.run().trace().events_until(at);
             if let Some(step) = steps::among(self.run(), searched + 1..=events).first() {
-                return Moment::Event(steps::last_event(self.run(), *step));
+                let countdown = steps::countdown_to(self.run(), *step).filter(|at| *at > self.frame().at);
+                return countdown.map_or(Moment::Event(steps::last_event(self.run(), *step)), Moment::Time);
             }
             self.grow_past(at);
             self.settle();
@@ -124,8 +165,11 @@ impl Session {
     fn previous_step(&self) -> Option<Moment> {
         let (run, frame) = (self.run(), self.frame());
         let since = self.detour.as_ref().map_or(Time(0), |detour| detour.since);
+        let current = steps::current(run, frame);
+        let countdown = current.and_then(|step| steps::countdown_to(run, step));
+        let since = countdown.map_or(since, |at| at.max(since));
         let first = run.trace().events_until(since) + 1;
-        let mut last = steps::current(run, frame).map_or(frame.event, |step| step - 1);
+        let mut last = current.map_or(frame.event, |step| step - 1);
         while last >= first {
             let from = last.saturating_sub(EVENTS_BACK).max(first);
             if let Some(step) = steps::among(run, from..=last).last() {

@@ -70,8 +70,11 @@ test("a live question keeps the layout, goes vote by vote, and returns to the le
   }
   expect(captions.filter((text) => /votes for S\d/.test(text))).toHaveLength(3);
   await expect(page.getByRole("row", { name: "matchIndex 0 0 0 0" })).toBeInViewport();
+  await node(page, "S2").click();
+  await page.getByText("Why?", { exact: true }).click();
   await page.keyboard.press("PageUp");
   await expect(caption).toHaveText(captions.at(-2));
+  await expect(page.locator(".pic-popover")).toHaveCount(0);
   await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeInViewport();
   await page.keyboard.press("l");
   await expect(caption).toHaveText(/^Each heartbeat/);

@@ -25,9 +25,11 @@ test("a lecturer splits the network with one swipe, and heals it with a tap", as
   await expect(page.getByRole("slider", { name: /S2 and S3.*: start$/ })).toBeVisible();
   await expect(page.locator(".sc-side")).toHaveCount(2);
   await wall(page).click();
-  await expectTrace(page, before);
+  await expect(page.locator(".sc-side")).toHaveCount(0);
   await page.keyboard.press("Control+z");
   await expect(page.locator(".sc-side")).toHaveCount(2);
+  await page.keyboard.press("l");
+  await expectTrace(page, before);
 });
 
 test("by keyboard, a node is isolated and a link is cut one way", { tag: "@full" }, async ({ page }) => {
@@ -66,7 +68,7 @@ test("a client writes, and a node gets a name that stays text", { tag: "@full" }
 });
 
 test("a request is answered at once, and Escape closes a menu that the mouse has opened", { tag: "@full" }, async ({ page }) => {
-  await show(page, "present");
+  await show(page, "watch");
   await page.locator(".sc-client").first().click();
   await expect(page.getByRole("dialog")).toBeVisible();
   await page.keyboard.press("Escape");
@@ -89,7 +91,7 @@ test("on a phone, a story that was changed still fits the screen", { tag: "@full
 });
 
 test("a request is a pin on the timeline, which is dragged, moved by keys and removed", { tag: "@full" }, async ({ page }) => {
-  for (const mode of ["present", "workbench"]) {
+  for (const mode of ["watch", "workbench"]) {
     const before = await show(page, mode);
     await page.locator(".sc-client").first().click();
     await page.getByRole("dialog").getByRole("button", { name: "Write" }).click();
