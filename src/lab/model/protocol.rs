@@ -89,8 +89,8 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
         self.step(Input::Request { id, op }, turn);
     }
 
-    /// Sets the part of a given starting state that is not on disk. It is called after the node's first start only, with
-    /// the states of all nodes.
+    /// Takes on a given starting state, which is already on disk. It is called after the node's first start only, with the
+    /// states of all nodes.
     #[doc(hidden)]
     fn set_initial(&mut self, _nodes: &[super::InitialNode], _turn: &mut Turn<'_, Self>) {}
 

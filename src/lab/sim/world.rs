@@ -83,13 +83,18 @@ impl<P: Protocol> World<P> {
         let latest = core.plan.logs.iter().flatten().copied().max();
         let identity = |node| core.plan.rule.identity(node);
         let initial = core.plan.rule.topology().initial.clone();
-        let disk = |node: NodeId| {
-            let mut disk = match (P::Durable::WITH_LOG, latest) {
-                (Some(with_log), Some(latest)) => {
-                    with_log(core.plan.logs.get(identity(node).index()).map_or(&[], Vec::as_slice), latest)
+        let with_log = |node: NodeId| {
+            let term = initial.get(identity(node).index()).map(|own| own.term).or(latest);
+            match (P::Durable::WITH_LOG, term) {
+                (Some(with_log), Some(term)) => {
+                    with_log(core.plan.logs.get(identity(node).index()).map_or(&[], Vec::as_slice), term)
                 }
                 (None, _) | (_, None) => P::Durable::default(),
-            };
+            }
+        };
+        // A node gets the rest of its state after booting, or it would take its first start for a restart.
+        let disk = |node: NodeId| {
+            let mut disk = with_log(node);
             if !initial.is_empty() {
                 disk.set_initial(&initial, identity(node));
             }
@@ -97,7 +102,7 @@ impl<P: Protocol> World<P> {
         };
         let boot = |node: NodeId, out: &mut Effects<P>| Replica {
             state: P::boot(
-                disk(node),
+                with_log(node),
                 &mut Turn { me: identity(node), config: &*config, now: core.local_now(node), out },
             ),
             disk: disk(node),

@@ -177,6 +177,11 @@ impl Protocol for Paxos {
         Self { me, acceptor, proposer, learner }
     }
 
+    fn set_initial(&mut self, nodes: &[model::InitialNode], _turn: &mut Turn<'_>) {
+        model::Durable::set_initial(&mut self.acceptor.disk, nodes, self.me);
+        self.proposer.heard(self.acceptor.promised());
+    }
+
     fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
         match input {
             Input::Message { from, message } => self.on_message(turn, from, message),

@@ -1,14 +1,13 @@
 //! Servers that begin a run in a given state.
 
 use super::{Config, Durable, Message, Raft, RequestVote, Turn, Voted};
-use crate::model::{
-    Durable as _, Effect, Effects, InitialNode, Input, LocalTime, NodeId, NodeSet, Protocol, Setup, Term,
-};
+use crate::model::{Effect, Effects, InitialNode, Input, LocalTime, NodeId, NodeSet, Protocol, Setup, Term};
 
 impl Raft {
-    /// Sets the role and the commit index. Nothing is sent, so that the first picture shows exactly the given state.
+    /// Sets the vote, the role and the commit index. Nothing is sent, so that the first picture shows the given state.
     pub(super) fn enter_initial(&mut self, nodes: &[InitialNode], turn: &mut Turn<'_>) {
         let own = nodes[turn.me.index()];
+        self.server.durable.voted_for = own.voted_for;
         self.server.apply_up_to(turn, own.commit, None);
         if own.leads {
             self.resume_leading(turn);
@@ -28,18 +27,16 @@ pub(super) fn voters(
     term: Term,
 ) -> NodeSet {
     let config = Config::new(setup);
-    let disk = |node: NodeId| {
-        let mut disk = Durable::with_log(&logs[node.index()], Term(0));
-        disk.set_initial(nodes, node);
-        disk
-    };
+    let disk = |node: NodeId| Durable::with_log(&logs[node.index()], nodes[node.index()].term);
     // Leases only delay an election, and a request that a leader has asked for does not wait for them.
     let request = Message::from(RequestVote { term, last: disk(candidate).log.last(), told: true });
     let grants = |me: &NodeId| {
         let mut out = Effects::default();
         let mut turn = Turn { me: *me, config: &config, now: LocalTime(0), out: &mut out };
         let input = Input::Message { from: candidate, message: request.clone() };
-        Raft::boot(disk(*me), &mut turn).step(input, &mut turn);
+        let mut voter = Raft::boot(disk(*me), &mut turn);
+        voter.server.durable.voted_for = nodes[me.index()].voted_for;
+        voter.step(input, &mut turn);
         out.as_slice().iter().any(|effect| {
             matches!(effect, Effect::Send { message: Message::Voted(Voted { granted: true, .. }), .. })
         })

@@ -70,11 +70,12 @@ impl Protocol for Raft {
         self.server.members.latest().in_force
     }
 
-    fn boot(durable: Durable, turn: &mut Turn<'_>) -> Self {
+    fn boot(mut durable: Durable, turn: &mut Turn<'_>) -> Self {
         let config = turn.config;
         turn.because(Why::Start { term: durable.term, last_index: durable.log.last_index() });
         if config.flaws.forgets_vote && durable.term > Term(0) {
             turn.because(Why::ForgetVote { term: durable.term });
+            durable.voted_for = None;
         }
         turn.set_timer(Timer::Election, config.set.election);
         let snapshot = durable.snapshot.as_ref();
@@ -155,12 +156,14 @@ impl Protocol for Raft {
             Role::Follower(_) => None,
             Role::PreCandidate(role) => votes(&role.votes, term.next()),
             Role::Candidate(role) => votes(&role.votes, *term),
-            Role::Leader(role) => (*commit < log.last_index()).then(|| Gathering {
-                phase: COMMIT as u8,
-                epoch: term.0,
-                yes: role.holders(config, *commit + 1),
-                no: NodeSet::EMPTY,
-            }),
+            Role::Leader(role) => {
+                (*commit < log.last_index() && log.last_term() == *term).then(|| Gathering {
+                    phase: COMMIT as u8,
+                    epoch: term.0,
+                    yes: role.holders(config, *commit + 1),
+                    no: NodeSet::EMPTY,
+                })
+            }
         }
     }
 
