@@ -618,3 +618,14 @@ fn list_reports_an_absent_protocol_apart_from_its_table() {
     assert!(err(&output).contains("does not simulate EPaxos"), "{}", err(&output));
     assert!(output.stdout.starts_with(b"caspaxos/without-a-log "));
 }
+
+#[test]
+fn decreasing_terms_are_refused_in_raft_and_run_in_multi_paxos() {
+    for (protocol, exit) in [("raft", 2), ("multi-paxos", 0)] {
+        let document = format!(r#"{{"version": 1, "protocol": "{protocol}", "logs": {{"S1": [3, 2, 2]}}}}"#);
+        for command in ["run", "verify"] {
+            let output = fed(&[command, "-"], document.as_bytes());
+            assert_eq!(code(&output), exit, "{command} {protocol}: {}", err(&output));
+        }
+    }
+}

@@ -158,6 +158,9 @@ fn table(props: &SearchProps, rows: &[(String, Option<Figures>)], downtimes: &[D
                     <tbody>{ for known.map(|(entry, figures)| row(props, entry, figures)) }</tbody>
                 </table>
             </div>
+            if props.panel.host.read(|session| session.scenario().has_state()) {
+                <p class="hint">{ quorate::scenario::state::PARTLY_SUPPORTED.get(lang) }</p>
+            }
             <details class="fold"><summary><h3>{ texts::COMPARE_NOTE.get(lang) }</h3></summary><dl class="compare-notes">{ for helps }</dl></details>
         </>
     }

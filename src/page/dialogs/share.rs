@@ -127,7 +127,7 @@ fn ShareBody(props: &ShareProps) -> Html {
                 <p class="hint">{ words::SAVE_PAGE_HELP.get(lang) }</p>
             }
             <p class="hint">{ words::IMPORT_HELP.get(lang) }</p>
-            <SavePicture ..props.panel.clone() />
+            if !host.read(Session::is_blocked) { <SavePicture ..props.panel.clone() /> }
         </div>
     }
 }

@@ -104,6 +104,7 @@ impl Contents {
         let [hint, button] = offer(suggestion, session, lang);
         let offers_tour = matches!(suggestion, Suggestion::Crash(_))
             && scenario.faults.is_empty()
+            && !scenario.has_state()
             && !host.is_embedded()
             && has_tour(session);
         let step = session.live_step().map(|step| (&step.headline, &step.detail));

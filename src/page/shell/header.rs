@@ -76,7 +76,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
             if mode == Mode::Present {
                 <button class="btn quiet" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
             }
-            <button class="btn quiet" type="button" aria-expanded={(mode != Mode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
+            <button class="btn quiet" type="button" disabled={mode == Mode::Watch && host.read(Session::is_blocked)} aria-expanded={(mode != Mode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
             // Elsewhere the way to the sandbox needs its room, and the language is among the tools.
             if is_live { <LangButton {lang} on_lang={&props.on_lang} /> }
             <button class="btn" type="button" onclick={host.shows(shown)}>{ share.get(lang) }</button>

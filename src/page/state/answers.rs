@@ -26,12 +26,8 @@ pub(super) fn panel(editor: &Editor) -> Html {
             text!("It cannot be run. Change a marked cell to continue.").get(lang),
         ),
     };
-    let elections = editor
-        .answers()
-        .into_iter()
-        .flatten()
-        .map(|answers| &answers.elections[..])
-        .find(|all| !all.is_empty());
+    let elections =
+        editor.valid_answers().map(|answers| &answers.elections[..]).filter(|all| !all.is_empty());
     let is_violated = matches!(editor.answers(), Some(Err(_)));
     html! {
         <section class={classes!("state-answers", is_violated.then_some("broken"))} aria-label={text!("Answers").get(lang)}>

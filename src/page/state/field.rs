@@ -63,10 +63,12 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         let element = element.clone();
         Callback::from(move |()| element.cast::<HtmlInputElement>().iter().for_each(HtmlInputElement::select))
     };
+    let answers = editor.valid_answers();
     let class = classes!(
         "state-cell",
         (props.term > 0).then(|| format!("filled hue-{}", quorate::view::hue(ArgKind::Number, props.term))),
-        editor.is_settled(*node, *cell).then_some("settled"),
+        answers.filter(|answers| answers.settled.contains(&(*node, *cell))).map(|_| "settled"),
+        answers.filter(|answers| answers.at_risk.contains(&(*node, *cell))).map(|_| "at-risk"),
     );
     let field = if matches!(cell, Cell::Entry(_)) { "logs" } else { "state" };
     html! {

@@ -68,23 +68,27 @@ pub(super) fn Logs(editor: &Editor) -> Html {
             (text!("Logs: the term of each entry"), text!("safe"))
         }
     };
-    let has_settled = matches!(editor.answers(), Some(Ok(answers)) if !answers.settled.is_empty());
+    let answers = editor.valid_answers().cloned().unwrap_or_default();
+    let can_win = |node| answers.elections.iter().any(|own| own.candidate == node && own.is_won);
     html! {
         <div class="state-logs">
-            <p class="state-caption"><span id="state-logs">{ caption.get(lang) }</span>
-                if has_settled { <span class="state-key">{ settled.get(lang) }</span> }
-            </p>
+            <p class="state-caption" id="state-logs">{ caption.get(lang) }</p>
             <div class="state-scroll">
                 <table role="grid" aria-labelledby="state-logs">
                     <thead><tr><td></td>for index in 1..=columns { <th scope="col">{ index }</th> }</tr></thead>
                     <tbody>
                         for node in scenario.nodes() {
-                            <tr><th scope="row">{ editor.host.name(node) }</th>for position in 0..columns { { cell(node, position) } }</tr>
+                            <tr><th scope="row" class={can_win(node).then_some("can-win")}>{ editor.host.name(node) }</th>for position in 0..columns { { cell(node, position) } }</tr>
                         }
                     </tbody>
                 </table>
             </div>
             if editor.may_edit("logs") { { buttons(editor, selected) } }
+            <p class="state-keys">
+                if scenario.nodes().any(can_win) { <span class="state-key can-win">{ text!("can win").get(lang) }</span> }
+                if !answers.settled.is_empty() { <span class="state-key settled">{ settled.get(lang) }</span> }
+                if !answers.at_risk.is_empty() { <span class="state-key at-risk">{ text!("on a quorum, but not safe").get(lang) }</span> }
+            </p>
         </div>
     }
 }

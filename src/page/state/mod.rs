@@ -10,12 +10,16 @@ mod typed;
 
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::watch::Votes;
-use quorate::model::{InitialNode, Lang, NodeId};
+use quorate::model::{InitialNode, Lang, NodeId, Text};
 use quorate::scenario::Scenario;
 use quorate::scenario::state::{Answers, Cell, State, Violation};
 use quorate::session::{Intent, Session, StateIntent};
 use std::rc::Rc;
 use yew::prelude::*;
+
+pub(crate) const NEEDS_RUN: Text =
+    text!("This tool needs a run, but the starting state violates an invariant.");
+pub(crate) const NO_POSTER: Text = text!("A state that cannot be run has no poster image.");
 
 /// What is computed once for each version of the scenario.
 #[derive(Clone)]
@@ -65,8 +69,9 @@ impl Editor {
         matches!(self.answers(), Some(Err(violation)) if violation.cells.contains(&(node, cell)))
     }
 
-    fn is_settled(&self, node: NodeId, cell: Cell) -> bool {
-        matches!(self.answers(), Some(Ok(answers)) if answers.settled.contains(&(node, cell)))
+    /// The answers, unless they are hidden or the state violates an invariant.
+    fn valid_answers(&self) -> Option<&Answers> {
+        self.answers()?.as_ref().ok()
     }
 }
 

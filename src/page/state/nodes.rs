@@ -136,7 +136,10 @@ fn value(row: Row<'_>) -> Html {
 
 fn vote(row: Row<'_>) -> Html {
     let Row { editor, node, .. } = row;
-    let implied = editor.analysis.0.nodes[node.index()].voted_for.filter(|_| row.given.voted_for.is_none());
+    // The votes that a leader must have had are part of the answer.
+    let implied = editor.analysis.0.nodes[node.index()]
+        .voted_for
+        .filter(|_| row.given.voted_for.is_none() && !editor.hides_answers);
     let default = implied.map_or("–".to_owned(), |candidate| format!("({})", editor.host.name(candidate)));
     let names = editor.scenario().nodes().map(|node| editor.host.name(node));
     let options = Vec::from_iter([default].into_iter().chain(names).map(AttrValue::from));

@@ -4,7 +4,7 @@ use super::Editor;
 use crate::platform::dom;
 use quorate::scenario::Words;
 use quorate::scenario::state::Typed;
-use quorate::session::StateIntent;
+use quorate::session::{Action, StateIntent};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -68,6 +68,10 @@ pub(super) fn TypedForm(editor: &Editor) -> Html {
             ("state", text!("Type each acceptor's value and ballot, such as X@1 / Y@2 / -, and press Enter."))
         }
     };
+    let undo = {
+        let host = editor.host.clone();
+        move |_| host.act(Action::Undo)
+    };
     let clear = editor.performs(StateIntent::Clear).reform(move |event| {
         reset.emit(());
         event
@@ -78,6 +82,7 @@ pub(super) fn TypedForm(editor: &Editor) -> Html {
             <textarea ref={element} id="state-text" class="mono" rows="1" spellcheck="false" autocapitalize="off" enterkeyhint="done"
                 aria-invalid={error.is_some().then_some("true")} value={(*typed).clone().unwrap_or(written)}
                 {oninput} {onkeydown} {onblur} />
+            <button class="btn" type="button" disabled={!editor.host.read(|session| session.can_undo_redo().0)} onclick={undo}>{ crate::words::UNDO.get(lang) }</button>
             <button class="btn" type="button" onclick={clear}>{ text!("Clear").get(lang) }</button>
             <p class="state-error" role="alert">{ error.as_ref().map(|why| why.get(lang).to_owned()) }</p>
         </div>

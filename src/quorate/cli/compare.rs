@@ -77,6 +77,13 @@ impl Compare {
                 .map(|id| named(id, &scenario.comparable(), lang))
                 .collect::<Result<_, _>>()?
         };
+        if scenario.has_state() {
+            source::print_warning(
+                source::label(&self.scenario),
+                &crate::scenario::state::PARTLY_SUPPORTED.into(),
+                lang,
+            );
+        }
         let mut comparison = Comparison::new(&scenario, &entries);
         let mut unchecked = Vec::new();
         while comparison.advance_with(SLICE, &mut |_, run| unchecked.push(skipped(run, lang))) {}

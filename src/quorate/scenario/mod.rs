@@ -122,8 +122,8 @@ pub struct Planned {
     pub enabled: bool,
 }
 
-/// Everything that determines a run, and what its author says about it. Always valid. It can gain fields, so build
-/// one from another, with `..`.
+/// Everything that determines a run, and what its author says about it. The readers return only valid ones. It can gain
+/// fields, so build one from another, with `..`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
     /// The name in the gallery, such as `raft/leader-crash`; empty if the scenario does not come from there.

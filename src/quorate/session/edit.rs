@@ -409,7 +409,12 @@ fn set_protocol(scenario: &mut Scenario, entry: &'static Entry) -> bool {
     // The other protocol keeps the delays of its own messages.
     let network = scenario.network_for(&entries);
     let (second, lies) = (scenario.second(), std::mem::take(&mut scenario.lies));
-    *scenario = Scenario { network, lies, ..scenario.under(entry) };
+    let mut other = scenario.under(entry);
+    if entry.takes_logs && entry.state.is_some() {
+        // Its editor says what is wrong with logs that it cannot start from.
+        other.logs.clone_from(&scenario.logs);
+    }
+    *scenario = Scenario { network, lies, ..other };
     scenario.set_second(second);
     scenario.fit_lies();
     true

@@ -153,7 +153,10 @@ impl Session {
 
     /// The scenario with which the open one is compared. A live session only has one during a what-if.
     fn baseline(&self) -> Option<&Rc<Scenario>> {
-        self.live.as_ref().map_or(Some(self.origin()), |live| live.baseline.as_ref())
+        self.live
+            .as_ref()
+            .map_or(Some(self.origin()), |live| live.baseline.as_ref())
+            .filter(|own| own.is_runnable())
     }
 
     fn is_unchanged(&self) -> bool {

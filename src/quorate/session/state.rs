@@ -70,6 +70,7 @@ impl Session {
             && scenario.faults.is_empty()
             && scenario.interventions.is_empty();
         self.update_state_editor();
+        self.changed.moment = true;
     }
 
     /// Follows a change of the scenario, which makes it a new question.
@@ -122,7 +123,7 @@ impl Session {
                     *own = state;
                 }
             }),
-            StateIntent::Rows(rows) => self.edit_state(|scenario| set_rows(scenario, rows)),
+            StateIntent::Rows(rows) => self.edit_state(|scenario| replace_rows(scenario, rows)),
             StateIntent::Clear => {
                 self.edit_state(|scenario| (scenario.logs, scenario.state) = Default::default())
             }
@@ -175,6 +176,18 @@ impl Session {
         }
         self.set_playing(false);
         self.selection = Selection::Nothing;
+    }
+}
+
+/// Changing one row corrects a question. Changing more begins another one, without the old leader, terms and promises.
+fn replace_rows(scenario: &mut Scenario, rows: Typed) {
+    let before = Typed::rows(scenario);
+    set_rows(scenario, rows);
+    let after = Typed::rows(scenario);
+    if (0..before.len().max(after.len())).filter(|row| before.get(*row) != after.get(*row)).count() > 1 {
+        for node in &mut scenario.state {
+            *node = NodeState { accepted: node.accepted.take(), ..NodeState::default() };
+        }
     }
 }
 

@@ -209,7 +209,7 @@ impl Now<'_> {
             Some((.., outcome)) => (outcome == crate::model::Outcome::Value(Some(chosen))).then(|| {
                 said!(
                     lang,
-                    "the proposal “{value}” got the reply “{chosen}”, because a chosen value never changes",
+                    "the proposal “{value}” got the reply “{chosen}”, because only one value can be chosen",
                     value,
                     chosen
                 )

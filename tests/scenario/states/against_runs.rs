@@ -14,7 +14,7 @@ pub(super) fn log(run: &dyn Cluster, node: NodeId) -> Vec<Term> {
     (1..).map_while(|index| Some(seen.held(Index(index))?.term)).collect()
 }
 
-fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+pub(super) fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
     let mut run = scenario.run();
     while run.advance(10_000) == Progress::Running {}
     run.seek(Moment::Time(run.end()));
@@ -102,9 +102,11 @@ fn the_predicted_candidates_win_and_keep_the_safe_entries() {
             if scenario.state_of(node).leader {
                 continue;
             }
-            // Six timeouts at once take the candidate past every term.
+            // Six timeouts at once take the candidate past every term. A fixed delay keeps its requests in order.
             let timeouts = vec![json!({"timeout": node.to_string(), "timer": "Election", "at": 1}); 6];
-            let fields = json!({"timers": "by-hand", "clients": [], "by_hand": timeouts, "duration": 300});
+            let fields = json!({
+                "timers": "by-hand", "clients": [], "by_hand": timeouts, "network": {"delay": 10}, "duration": 300
+            });
             let staged = changed(&scenario, fields);
             assert_eq!(finished(&staged).inspect(node).leads, election.is_won, "{}", to_json(&staged));
         }

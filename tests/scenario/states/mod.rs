@@ -9,6 +9,7 @@ use quorate::scenario::{
     Parameter, Scenario, from_json, from_json_with_any_state, from_link, from_link_with_any_state, to_link,
 };
 use quorate::session::{Action, Edit, Intent, LiveIntent, Session, Starting, StateIntent};
+use quorate::sweep::RangeSearch;
 use serde_json::{Value, json};
 
 const FIGURE_7: &str = "1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\n(c) 1 1 1 4 4 5 5 6 6 6 6\n\
@@ -119,6 +120,8 @@ fn a_value_is_chosen_only_in_one_ballot() {
         ("X@1", "any value if it hears only from A2 and A3"),
         ("X@1 / X@1 / - / - / -", "any value if it hears only from A3, A4 and A5"),
         ("X@1 / X@1 / Y@2", "P2c"),
+        ("X@1 / X@2 / Y@4", "P2c"),
+        ("X@1 / Y@2 / Z@3", "P2c"),
         ("X@1 / Y@1 / -", "only one value"),
     ] {
         assert_says(&typed("paxos", text), answer);
@@ -128,12 +131,13 @@ fn a_value_is_chosen_only_in_one_ballot() {
 #[test]
 fn each_invariant_is_named_and_refuses_the_document() {
     let figure_8 = || json!({"S1": [1, 2], "S2": [1, 2], "S3": [1, 3]});
-    let cases: [(Value, Value, &str); 10] = [
+    let cases: [(Value, Value, &str); 11] = [
         (json!({"S1": [1, null, 1]}), json!({}), "no holes"),
         (json!({"S1": [2]}), json!({"S1": {"term": 1}}), "term after its own"),
         (json!({}), json!({"S1": {"leader": true}, "S2": {"leader": true}}), "Election Safety"),
-        (json!({"S2": [1]}), json!({"S1": {"leader": true}}), "Leader Append-Only"),
-        (json!({}), json!({"S1": {"term": 2, "voted_for": "S2"}}), "votes for itself"),
+        (json!({"S2": [1]}), json!({"S1": {"leader": true, "term": 1}}), "Leader Append-Only"),
+        (json!({}), json!({"S1": {"term": 2, "voted_for": "S2"}, "S2": {"term": 1}}), "votes for itself"),
+        (json!({"S1": [1]}), json!({"S1": {"term": 2, "voted_for": "S2"}}), "at least as up to date"),
         (json!({"S2": [1], "S3": [1]}), json!({"S1": {"leader": true, "term": 2}}), "votes of a quorum"),
         (json!({"S1": [2]}), json!({"S2": {"term": 1}, "S3": {"term": 1}}), "votes of a quorum"),
         (figure_8(), json!({"S1": {"commit": 3}}), "only entries that it has"),
@@ -157,7 +161,7 @@ fn a_state_is_read_as_people_write_it() {
     let read =
         |protocol, text: &str| Typed::parse(text, &Scenario::sandbox(find(protocol).expect("a protocol")));
     for text in
-        ["\u{feff}S1: 5,6\r\nS2: 5\r\n\r\n", "[[5, 6], [5]]", "5\t6\n5\t", "5，6；5；", "S1\t5\t6\nS2\t5"]
+        ["\u{feff}S1: 5,6\r\nS2: 5\r\n\r\n", "[[5, 6], [5]]", "5\t6\n5\t", "５，6；5；", "S1\t5\t6\nS2\t5"]
     {
         assert_eq!(read("raft", text), read("raft", "5 6 / 5"), "{text}");
     }
@@ -182,4 +186,55 @@ fn the_editor_takes_over_the_logs_and_undo_brings_the_run_back() {
     assert!(session.is_setting_state() && session.scenario().faults.is_empty());
     perform(&mut session, Intent::Act(Action::Undo));
     assert_eq!((session.revision(), session.wanted(), session.is_setting_state()), (&before, at, false));
+}
+
+#[test]
+fn half_of_the_votes_keep_an_entry_that_has_no_rival() {
+    assert_says(&typed("raft", "1 1 / 1 1 / 1 / 1"), "entries 1 to 2, so only that part of the log is safe");
+}
+
+#[test]
+fn a_leader_gets_a_possible_term_and_belongs_to_its_question() {
+    let mut session = typed("raft", FIGURE_7);
+    let mut leader = session.scenario().state_of(NodeId(0));
+    leader.leader = true;
+    perform(&mut session, Intent::State(StateIntent::Node(NodeId(0), leader)));
+    assert_eq!((session.is_blocked(), session.run().inspect(NodeId(0)).epoch), (false, 8));
+    for (text, leads) in
+        [(FIGURE_7.replace("(b) 1 1 1 4", "1"), true), ("5 6 7 / 5 8 / 5 8".to_owned(), false)]
+    {
+        let rows = Typed::parse(&text, session.scenario()).expect("logs");
+        perform(&mut session, Intent::State(StateIntent::Rows(rows)));
+        assert_eq!(session.scenario().state_of(NodeId(0)).leader, leads);
+    }
+}
+
+#[test]
+fn a_weight_that_contradicts_the_state_is_not_called_unsafe() {
+    let text = json!({
+        "version": 1, "protocol": "raft", "nodes": 3, "leader": "S3",
+        "logs": {"S1": [1], "S2": [1]}, "state": {"S1": {"commit": 1}}
+    });
+    let scenario = from_json(&text.to_string()).expect("a scenario");
+    let mut search = RangeSearch::new(&scenario, Parameter::Weight(NodeId(2)), 1..=5, 10).expect("a range");
+    while search.advance() {}
+    let last = search.ranges().pop().expect("a range");
+    assert_eq!((last.values, &*last.label.en), (2..=5, "impossible starting state"));
+}
+
+#[test]
+fn a_forgetful_acceptor_keeps_its_starting_state_until_it_restarts() {
+    let held = json!({"accepted": {"ballot": 1, "value": "x"}});
+    let text = json!({
+        "version": 1, "protocol": "paxos", "nodes": 3, "flaws": ["forgets-promise"], "state": {"S1": held, "S2": held}
+    });
+    let run = against_runs::finished(&from_json(&text.to_string()).expect("a scenario"));
+    let decided = run.inspect(NodeId(2)).decided.and_then(|command| command.op.value());
+    assert_eq!(decided, quorate::model::Value::parse("x"));
+}
+
+#[test]
+#[expect(deprecated, reason = "released programs use this constant")]
+fn new_editable_fields_come_after_the_released_ones() {
+    assert_eq!(quorate::scenario::OF_RUN.last(), Some(&"by_hand"));
 }

@@ -131,6 +131,7 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
     let (code, hint) = match poster.as_deref() {
         _ if is_markdown => (snippet.markdown(), words::EMBED_MARKDOWN_HELP),
         Some(Some(poster)) => (snippet.html(Some(poster)), words::EMBED_POSTER),
+        Some(None) if !scenario.is_runnable() => (snippet.html(None), crate::state::NO_POSTER),
         Some(None) => (snippet.html(None), words::EMBED_NO_POSTER),
         None => (snippet.html(None), words::EMBED_POSTER_PENDING),
     };

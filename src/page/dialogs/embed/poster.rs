@@ -74,7 +74,7 @@ pub(super) fn use_poster(
         let (wanted, scenario, figure) = (Rc::downgrade(&cell), Rc::clone(scenario), Option::clone(figure));
         spawn_local(async move {
             let poster = async {
-                let figure = figure.transpose().ok().filter(|_| !is_large)?;
+                let figure = figure.transpose().ok().filter(|_| !is_large && scenario.is_runnable())?;
                 let draw = parts::fetch(poster_drawer).await.ok()?;
                 let scenario =
                     figure.as_ref().map_or(scenario, |figure| Rc::new(figure.scenario(figure.initial())));

@@ -128,6 +128,10 @@ fn update(app: &mut App, msg: Msg) {
         app.shown = None;
         return app.host.complain(words::recording::NEEDS_SIMULATION.get(app.host.lang()));
     }
+    let needs_run = needs_simulation(&msg) && !matches!(msg, Msg::Wish(Wish::Show(Shown::Embed)));
+    if needs_run && app.host.read(Session::is_blocked) {
+        return app.host.complain(crate::state::NEEDS_RUN.get(app.host.lang()));
+    }
     match msg {
         Msg::Wish(wish) => on_wish(app, wish),
         Msg::Mode(mode) => {

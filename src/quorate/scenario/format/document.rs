@@ -125,9 +125,6 @@ document! {
     /// `state` says otherwise, none is known to be committed, and every node starts in the highest term listed.
     /// Multi-Paxos allows any order, and `null` for an empty slot. The explorer ignores this field.
     "logs" [RUN RARE]: Logs => logs, written if run.takes_logs() && run.logs.iter().any(|log| !log.is_empty());
-    /// The rest of the starting state in Raft or Paxos, keyed by node. It must satisfy the protocol's invariants. The
-    /// explorer ignores this field.
-    "state" [RUN]: STATES => state;
     /// Whether timers and client retries fire automatically or must be triggered manually.
     "timers" [RUN OWN EXPLORED]: Choice([("run", false), ("by-hand", true)]) => timers_by_hand;
     /// Whether clients write consecutive values (a, b, c). By default, they skip some values, which are left for manual
@@ -160,6 +157,9 @@ document! {
     "handout" [RARE SAID]: HandoutForm.optional() => handout;
     /// The JavaScript that the nodes run if the protocol is `script`, as a string or a list of lines.
     "script" [RUN OWN RARE EXPLORED]: Source => settings, equal if |a, b| a.script() == b.script();
+    /// The starting state in Raft or Paxos besides `logs`, keyed by node. It must satisfy the protocol's invariants. The
+    /// explorer ignores this field.
+    "state" [RUN]: STATES => state;
 }
 
 /// The fields of a document that determine the run, and that a solution may change.

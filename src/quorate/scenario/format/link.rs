@@ -108,7 +108,7 @@ pub fn is_live_link(fragment: &str) -> bool {
 pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
     let value = field(fragment, "original")?;
     Some(if value.starts_with(VERSION) {
-        unpack(&value)
+        unpacked(&value).and_then(|text| from_json_with_any_state(&text))
     } else {
         gallery::read(&bare(&value)).ok_or_else(|| unknown(&value))
     })

@@ -24,6 +24,9 @@ const ELECT: Phase = 0;
 const COMMIT: Phase = 1;
 /// In a log, this term stands for a missing entry.
 pub const HOLE: Term = Term(0);
+/// What a comparison of protocols says about a starting state.
+pub const PARTLY_SUPPORTED: Text =
+    text!("Each protocol gets only the parts of the starting state that it supports, which may be none.");
 /// The first of the values that a state gives by name.
 const FIRST_NAMED: &str = "givenaa";
 
@@ -104,6 +107,8 @@ pub struct Answers {
     pub details: Vec<Words>,
     /// The cells that are safe or chosen.
     pub settled: Vec<(NodeId, Cell)>,
+    /// The entries that are on a quorum, but can be overwritten.
+    pub at_risk: Vec<(NodeId, Cell)>,
 }
 
 /// An election in a term that no server has reached.
@@ -137,10 +142,17 @@ impl<'a> State<'a> {
         let mut logs = if scenario.entry.takes_logs { scenario.logs.clone() } else { Vec::new() };
         logs.resize(scenario.weights.len(), Vec::new());
         let given = Vec::from_iter(scenario.nodes().map(|node| scenario.state_of(node)));
-        let led = given.iter().filter(|node| node.leader).map(|node| node.term.unwrap_or(1));
+        let newest = logs.iter().map(|log| raft::end(log)).max().unwrap_or_default();
+        // A leader that lacks the newest entry cannot have created it, so it leads a later term.
+        let own_term = |log: &[Term]| (newest.0.0 + u32::from(raft::end(log) < newest)).max(1);
+        let leaders = given.iter().zip(&logs).filter(|(node, _)| node.leader);
+        let led = leaders.map(|(node, log)| node.term.unwrap_or_else(|| own_term(log)));
         let accepted = given.iter().filter_map(|node| Some(node.accepted.as_ref()?.0));
         let latest = logs.iter().flatten().map(|term| term.0).chain(led).chain(accepted).max().unwrap_or(0);
-        let complete = |given: &NodeState| {
+        let complete = |id: NodeId| {
+            let voters = given.iter().filter(|voter| voter.voted_for == Some(id));
+            let (latest, given) =
+                (voters.filter_map(|voter| voter.term).fold(latest, u32::max), &given[id.index()]);
             let mut node = InitialNode::default();
             node.term = Term(given.term.or(given.promised).unwrap_or(latest));
             (node.voted_for, node.leads, node.commit) = (given.voted_for, given.leader, Index(given.commit));
@@ -149,7 +161,7 @@ impl<'a> State<'a> {
             node
         };
         let mut state =
-            Self { scenario, rule: scenario.rule(), logs, nodes: given.iter().map(complete).collect() };
+            Self { scenario, rule: scenario.rule(), logs, nodes: scenario.nodes().map(complete).collect() };
         if scenario.has_node_states() {
             raft::infer_votes(&mut state);
         }

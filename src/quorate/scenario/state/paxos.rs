@@ -32,7 +32,8 @@ pub(super) fn check(state: &State<'_>) -> Checked {
         ));
     }
     proposals(state).try_for_each(|(node, ballot, _)| check_promises(state, node, ballot))?;
-    proposals(state).try_for_each(|(node, ballot, value)| check_value(state, node, ballot, value))
+    proposals(state).try_for_each(|(node, ballot, value)| check_rivals(state, node, ballot, value))?;
+    proposals(state).try_for_each(|(_, ballot, value)| check_adoption(state, ballot, value))
 }
 
 fn check_promises(state: &State<'_>, node: NodeId, ballot: Term) -> Checked {
@@ -65,13 +66,16 @@ fn check_promises(state: &State<'_>, node: NodeId, ballot: Term) -> Checked {
     ))
 }
 
-/// A value can be proposed only if a quorum has passed each earlier ballot without accepting another value in it.
-fn check_value(state: &State<'_>, node: NodeId, ballot: Term, value: Value) -> Checked {
-    for (other, earlier, _) in proposals(state).filter(|(_, own, rival)| *own <= ballot && *rival != value) {
-        let holders = accepting(state, |own| own == earlier);
-        let passed = state.select(|node| state.node(node).term > earlier).minus(holders);
+fn proposal_cells(nodes: NodeSet) -> Vec<(NodeId, Cell)> {
+    [cells(nodes, Cell::Ballot), cells(nodes, Cell::Value)].concat()
+}
+
+/// No other value has the same ballot, or is chosen as well.
+fn check_rivals(state: &State<'_>, node: NodeId, ballot: Term, value: Value) -> Checked {
+    for (other, theirs, _) in proposals(state).filter(|(.., rival)| *rival != value) {
+        let holders = [ballot, theirs].map(|ballot| accepting(state, |own| own == ballot));
         let (value, rival) = (name(state, node), name(state, other));
-        let (invariant, detail) = if earlier == ballot {
+        let (invariant, detail) = if theirs == ballot {
             let detail = words!(
                 "{node} accepted “{value}” and {other} accepted “{rival}” in ballot {ballot}.",
                 node,
@@ -81,25 +85,43 @@ fn check_value(state: &State<'_>, node: NodeId, ballot: Term, value: Value) -> C
                 ballot
             );
             (text!("A ballot proposes only one value."), detail)
-        } else if !state.rule.is_quorum(ELECT, passed) {
-            let detail = words!(
-                "{node} accepted “{value}” in ballot {ballot}. However, every quorum that can have promised after ballot {earlier} includes an acceptor of “{rival}” from that ballot.",
-                node,
-                value,
-                ballot,
-                earlier,
-                rival
-            );
-            (text!("P2c: a proposer adopts the value of the highest ballot that its quorum reports."), detail)
+        } else if holders.iter().all(|nodes| state.rule.is_quorum(COMMIT, *nodes)) {
+            let detail =
+                words!("One quorum accepted “{value}”, and another accepted “{rival}”.", value, rival);
+            (text!("At most one value is chosen."), detail)
         } else {
             continue;
         };
-        let nodes = holders.or(NodeSet::only(node));
-        return Err(violation(
-            invariant,
-            detail,
-            [cells(nodes, Cell::Ballot), cells(nodes, Cell::Value)].concat(),
-        ));
+        return Err(violation(invariant, detail, proposal_cells(holders[0].or(holders[1]))));
+    }
+    Ok(())
+}
+
+/// Follows a value through the ballots up to `last`, including those that no acceptor holds any more. A ballot can propose
+/// it only if a quorum reports nothing above the previous ballot that can have done so.
+fn check_adoption(state: &State<'_>, last: Term, value: Value) -> Checked {
+    let mut previous = HOLE;
+    for ballot in (1..=last.0).map(Term) {
+        let held = proposals(state).find(|(_, own, _)| *own == ballot);
+        if held.is_some_and(|(.., other)| other != value) {
+            continue;
+        }
+        let against = accepting(state, |own| previous < own && own < ballot);
+        if state.rule.is_quorum(ELECT, state.select(|node| state.node(node).term >= ballot).minus(against)) {
+            previous = ballot;
+        } else if let Some((node, ..)) = held {
+            return Err(violation(
+                text!("P2c: a proposer adopts the value of the highest ballot that its quorum reports."),
+                words!(
+                    "{node} accepted “{value}” in ballot {ballot}. However, there is no quorum of promises without {nodes}, which would have reported another value.",
+                    node,
+                    value = name(state, node),
+                    ballot,
+                    nodes = listed(against)
+                ),
+                proposal_cells(against.or(NodeSet::only(node))),
+            ));
+        }
     }
     Ok(())
 }
@@ -142,8 +164,8 @@ fn chosen(state: &State<'_>) -> Answers {
     let answer = |headline, detail, nodes| Answers {
         headline,
         details: vec![detail],
-        settled: [cells(nodes, Cell::Ballot), cells(nodes, Cell::Value)].concat(),
-        elections: Vec::new(),
+        settled: proposal_cells(nodes),
+        ..Answers::default()
     };
     for (node, ballot, _) in proposals(state) {
         let holders = accepting(state, |own| own == ballot);
@@ -203,6 +225,6 @@ pub(super) fn slot_answers(state: &State<'_>) -> Answers {
             ),
         ],
         settled,
-        elections: Vec::new(),
+        ..Answers::default()
     }
 }

@@ -42,6 +42,12 @@ impl Typed {
     /// The text for a scenario's logs or proposals; empty if it has none.
     #[must_use]
     pub fn write(scenario: &Scenario) -> String {
+        let rows = Self::rows(scenario);
+        if rows.iter().all(|row| row == EMPTY[0]) { String::new() } else { rows.join(" / ") }
+    }
+
+    /// The text of each row.
+    pub(crate) fn rows(scenario: &Scenario) -> Vec<String> {
         let entry = |term: &Term| if *term == HOLE { EMPTY[0].to_owned() } else { term.to_string() };
         let row = |node: NodeId| match (scenario.state_of(node).accepted, scenario.logs.get(node.index())) {
             (Some((ballot, value)), _) => format!("{value}@{ballot}"),
@@ -50,8 +56,7 @@ impl Typed {
             }
             (None, _) => EMPTY[0].to_owned(),
         };
-        let rows = Vec::from_iter(scenario.stateful_nodes().into_iter().map(row));
-        if rows.iter().all(|row| row == EMPTY[0]) { String::new() } else { rows.join(" / ") }
+        scenario.stateful_nodes().into_iter().map(row).collect()
     }
 }
 
@@ -102,7 +107,14 @@ fn items(text: &str) -> Vec<&str> {
 /// # Errors
 /// A sentence that states the limits.
 pub fn parse_number(text: &str, least: u32, most: u32) -> Result<u32, Words> {
-    let number = text.parse().ok().filter(|number| (least..=most).contains(number));
+    // Chinese and Japanese input methods can produce full-width digits.
+    let narrow = |letter| {
+        ('０'..='９').zip('0'..='9').find(|(wide, _)| *wide == letter).map_or(letter, |(_, digit)| digit)
+    };
+    let number = String::from_iter(text.chars().map(narrow))
+        .parse()
+        .ok()
+        .filter(|number| (least..=most).contains(number));
     number.ok_or_else(|| {
         words!("“{text}” is not a whole number from {least} to {most}.", text = clipped(text), least, most)
     })

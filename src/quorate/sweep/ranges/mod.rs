@@ -52,7 +52,7 @@ impl OutcomeRange {
     #[must_use]
     pub fn short_label(&self, lang: Lang) -> String {
         match &self.kinds.0 {
-            None if self.is_examined => Some(said!(lang, "OK")),
+            None if self.is_examined && self.outcome != Outcome::Undecided => Some(said!(lang, "OK")),
             kind => kind.as_ref().and_then(|kind| kind.short_label(lang)),
         }
         .unwrap_or_else(|| self.label.get(lang).to_owned())
@@ -164,7 +164,16 @@ impl RangeSearch {
         (self.samples.len() as f64 / planned.min(self.tries).max(1) as f64).min(0.99)
     }
 
+    /// Whether the starting state violates an invariant with this value, so that a run says nothing about the protocol.
+    fn is_impossible(&self, value: u64) -> bool {
+        self.scenario.has_state()
+            && self.parameter.with(&self.scenario, value).is_some_and(|varied| !varied.is_runnable())
+    }
+
     fn sample(&self, value: u64, run: &dyn Cluster) -> Sample {
+        if self.is_impossible(value) {
+            return (Outcome::Undecided, Vec::new());
+        }
         let summary = &*RunSummary::of(run);
         let since = match self.parameter {
             Parameter::Fault(_) | Parameter::Start(_) => Time(value),
@@ -294,6 +303,17 @@ impl RangeSearch {
         for (values, outcome, label) in self.samples.groups() {
             ranges.extend((next < *values.start()).then(|| unexamined(next..=values.start() - 1)));
             next = values.end() + 1;
+            if self.is_impossible(*values.start()) {
+                ranges.push(OutcomeRange {
+                    label: named(&|lang| said!(lang, "impossible starting state")),
+                    description: named(&|lang| {
+                        said!(lang, "With these values, the starting state violates an invariant.")
+                    }),
+                    is_examined: true,
+                    ..unexamined(values)
+                });
+                continue;
+            }
             let samples = self.samples.within(values.clone());
             // The label explains the colour, but only a range without any trouble is green.
             let tones = samples.clone().flat_map(|(_, kinds)| kinds).map(|kind| kind.traits().tone);

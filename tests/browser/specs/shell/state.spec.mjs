@@ -71,6 +71,11 @@ test("a presentation hides the answers until the clicker reveals them", async ({
   await expect(answers(page)).toContainText("Terms never decrease");
   await cell(page, "S1, index 3").fill("2");
   await expect(answers(page)).toContainText("Is this state possible?");
+  await page.keyboard.press("PageDown");
+  await page.keyboard.press("PageDown");
+  await expect(answers(page)).toHaveCount(0);
+  await page.keyboard.press("PageUp");
+  await expect(answers(page)).toContainText("Is this state possible?");
 });
 
 test("an embed shows a state that cannot be run", async ({ page, article }) => {

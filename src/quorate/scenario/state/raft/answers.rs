@@ -1,10 +1,10 @@
 //! Who can win an election, and which entries survive it.
 
 use super::super::{Answers, COMMIT, Cell, ELECT, Election, State, cells, listed};
-use super::is_committable;
+use super::rivals;
 use crate::catalogue::Voters;
-use crate::model::{NodeId, NodeSet, Setup, Term};
-use crate::scenario::{Words, words};
+use crate::model::{NodeSet, Setup};
+use crate::scenario::words;
 
 pub(in super::super) fn answers(state: &State<'_>, voters: Voters) -> Answers {
     let setup = Setup::new(&state.rule, &state.scenario.settings);
@@ -30,7 +30,7 @@ pub(in super::super) fn answers(state: &State<'_>, voters: Voters) -> Answers {
     let mut answers = Answers { headline, elections, ..Answers::default() };
     if state.logs.iter().any(|log| !log.is_empty()) {
         describe_entries(state, winners, &mut answers);
-        answers.details.extend(overwritable(state, winners));
+        describe_risks(state, winners, &mut answers);
     }
     let delayed =
         state.select(|node| winners.contains(node) && !elect(node, state.node(node).term.next()).is_won);
@@ -51,7 +51,8 @@ fn describe_entries(state: &State<'_>, winners: NodeSet, answers: &mut Answers) 
     // The next leader may shorten other logs and so make more servers electable. An entry survives that too if every
     // election needs a server that has it, and no log without it can be more up to date.
     let is_safe = |position: &usize| {
-        is_committable(state, *position, log[*position]) && !state.rule.is_quorum(ELECT, lacking(*position))
+        rivals(state, *position, log[*position]).is_empty()
+            && !state.rule.is_quorum(ELECT, lacking(*position))
     };
     let safe = (0..common).rfind(is_safe).filter(|_| !state.is_flawed()).map_or(0, |position| position + 1);
     let entries = |count| if count == 1 { words!("entry 1") } else { words!("entries 1 to {count}", count) };
@@ -63,7 +64,7 @@ fn describe_entries(state: &State<'_>, winners: NodeSet, answers: &mut Answers) 
             words!("Every possible leader has {all}, so only that part of the log is safe.", all)
         }
         _ => words!(
-            "Every possible leader has {all}. After further elections, that is guaranteed only for {some}.",
+            "Every possible leader has {all}. Further elections cannot remove {some}, but the rest is not known to be safe.",
             all,
             some
         ),
@@ -73,17 +74,22 @@ fn describe_entries(state: &State<'_>, winners: NodeSet, answers: &mut Answers) 
     }
 }
 
-/// Describes the first entry that a quorum has and a possible leader lacks, as in Figure 8 of the paper.
-fn overwritable(state: &State<'_>, winners: NodeSet) -> Option<Words> {
-    let at_risk = |(position, term): (usize, &Term)| {
-        let holders = state.holders(position, *term);
-        let rivals = winners.minus(holders);
-        (state.rule.is_quorum(COMMIT, holders) && !rivals.is_empty()).then(|| {
-            words!(
-                "Entry {index} from term {term} is on a quorum, but is not safe: {nodes} can win and overwrite it.",
-                index = position + 1, term, nodes = listed(rivals)
-            )
-        })
-    };
-    state.scenario.nodes().find_map(|node: NodeId| state.log(node).iter().enumerate().find_map(at_risk))
+/// Marks the entries that a quorum has and a possible leader lacks, as in Figure 8 of the paper, and describes the first.
+fn describe_risks(state: &State<'_>, winners: NodeSet, answers: &mut Answers) {
+    for node in state.scenario.nodes() {
+        for (position, term) in state.log(node).iter().enumerate() {
+            let holders = state.holders(position, *term);
+            let lacking = winners.minus(holders);
+            if lacking.is_empty() || !state.rule.is_quorum(COMMIT, holders) {
+                continue;
+            }
+            if answers.at_risk.is_empty() {
+                answers.details.push(words!(
+                    "Entry {index} from term {term} is on a quorum, but is not safe: {nodes} can win and overwrite it.",
+                    index = position + 1, term, nodes = listed(lacking)
+                ));
+            }
+            answers.at_risk.push((node, Cell::Entry(position)));
+        }
+    }
 }

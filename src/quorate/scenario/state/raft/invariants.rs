@@ -1,8 +1,9 @@
 //! The invariants of Raft's terms, votes, leaders and commit indices. The logs have been checked before.
 
-use super::super::{COMMIT, Cell, Checked, State, cells, listed, violation};
+use super::super::{COMMIT, Cell, Checked, ELECT, State, cells, listed, violation};
 use super::{
-    end, is_committable, latest_led, leaders, led_terms, missing_entry, past_voters, past_winner, rivals,
+    end, is_ahead_of, is_committable, latest_led, leaders, led_terms, missing_entry, past_voters,
+    past_winner, rivals,
 };
 use crate::model::{NodeId, Term, Text};
 use crate::scenario::words;
@@ -99,12 +100,32 @@ fn check_vote(state: &State<'_>, node: NodeId) -> Checked {
         );
         (detail, (candidate, Cell::Vote))
     } else {
-        return Ok(());
+        return check_restriction(state, node, candidate, term);
     };
     Err(violation(
         text!("A candidate enters its term and votes for itself."),
         detail,
         vec![(node, Cell::Vote), cell],
+    ))
+}
+
+fn check_restriction(state: &State<'_>, node: NodeId, candidate: NodeId, term: Term) -> Checked {
+    // Another leader may have changed either log since the vote.
+    let may_have_led =
+        |other| other != candidate && state.rule.is_quorum(ELECT, past_voters(state, other, term));
+    let may_have_changed = state.node(candidate).term > term || state.scenario.nodes().any(may_have_led);
+    if may_have_changed || !is_ahead_of(state, node, candidate, term) {
+        return Ok(());
+    }
+    Err(violation(
+        text!("A server votes only for a candidate whose log is at least as up to date."),
+        words!(
+            "{node} voted for {candidate} in term {term}, although its own log is more up to date.",
+            node,
+            candidate,
+            term
+        ),
+        vec![(node, Cell::Vote), (node, Cell::Entry(state.log(node).len() - 1))],
     ))
 }
 

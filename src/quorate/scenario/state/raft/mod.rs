@@ -10,7 +10,7 @@ use super::{COMMIT, ELECT, State};
 use crate::model::{NodeId, NodeSet, Term};
 
 /// The term and the index of a log's last entry. A greater pair is more up to date.
-fn end(log: &[Term]) -> (Term, usize) {
+pub(super) fn end(log: &[Term]) -> (Term, usize) {
     (log.last().copied().unwrap_or_default(), log.len())
 }
 
@@ -43,14 +43,18 @@ fn missing_entry(state: &State<'_>, node: NodeId, term: Term) -> Option<(NodeId,
     })
 }
 
+/// Whether a voter's log ends before a term, and is more up to date than the candidate's was when that term began.
+fn is_ahead_of(state: &State<'_>, voter: NodeId, candidate: NodeId, term: Term) -> bool {
+    let (log, last) = (state.log(candidate), end(state.log(voter)));
+    last.0 < term && last > end(&log[..log.partition_point(|own| *own < term)])
+}
+
 /// The servers that may have voted for a candidate in a term. Nothing is known about those that have moved on.
 fn past_voters(state: &State<'_>, candidate: NodeId, term: Term) -> NodeSet {
-    let log = state.log(candidate);
-    let campaigned_with = end(&log[..log.partition_point(|own| *own < term)]);
     state.select(|voter| {
-        let (own, last) = (state.node(voter), end(state.log(voter)));
+        let own = state.node(voter);
         // Without a given leader the terms are mostly defaults, and a later leader may have copied the entries.
-        let is_ahead = leaders(state, term).contains(candidate) && last.0 < term && last > campaigned_with;
+        let is_ahead = leaders(state, term).contains(candidate) && is_ahead_of(state, voter, candidate, term);
         own.term > term || own.term == term && own.voted_for.is_none_or(|vote| vote == candidate) && !is_ahead
     })
 }
