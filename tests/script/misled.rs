@@ -167,3 +167,16 @@ fn a_second_vote_is_marked_only_if_the_candidates_gave_their_own_names() {
         assert_eq!(why.contains("The mistake may also be in"), !is_marked, "{why}");
     }
 }
+
+#[test]
+fn a_voter_is_not_marked_if_the_candidate_uses_another_field_name() {
+    let failure = failure_of(&paper("lastLogTerm: ", "lastTerm: "));
+    assert_eq!(failure.line, None, "{}", failure.sentence.en);
+}
+
+#[test]
+fn a_false_shorthand_field_is_marked_at_its_variable() {
+    let source = paper(LAST_TERM, "lastLogTerm")
+        .replace("this.node.broadcast(", "const lastLogTerm = 9;\nthis.node.broadcast(");
+    assert!(marked(&outdated_candidate(&source, 0)).contains("lastLogTerm = 9"));
+}

@@ -76,8 +76,8 @@ impl Sent {
         fields.next().filter(|_| fields.next().is_none())
     }
 
-    /// The line that sets a field: one within the call that sends the message, or else the only one that also has its type,
-    /// as when a helper function sends all messages.
+    /// The line that sets a field: one within the call that sends the message, or else the only candidate elsewhere, as
+    /// when the message is built beforehand or a helper function sends it.
     pub(super) fn line_of(&self, name: &str, source: &str) -> Option<u32> {
         let lines =
             Vec::from_iter(source.lines().map(|line| line.split("//").next().unwrap_or_default().trim_end()));
@@ -87,12 +87,22 @@ impl Sent {
         let call = (self.line as usize).checked_sub(1).filter(|call| *call < lines.len())?;
         let first = lines[..call].iter().rposition(|line| !line.ends_with(',')).map_or(0, |place| place + 1);
         let last = call + lines[call..].iter().position(|line| !line.ends_with([',', '{', '(']))?;
-        let place = (first..=last).find(|place| has(*place, name)).or_else(|| {
-            let kind = self.body["type"].as_str()?;
-            let mut places = (0..lines.len())
-                .filter(|place| has(*place, name) && lines[*place].split(['"', '\'']).any(|it| it == kind));
+        let only = |test: &dyn Fn(&str) -> bool| {
+            let mut places = (0..lines.len()).filter(|place| has(*place, name) && test(lines[*place]));
             places.next().filter(|_| places.next().is_none())
-        })?;
+        };
+        let has_type = |line: &str| line.split(['"', '\'']).any(|it| self.body["type"] == it);
+        let has_value = |line: &str| line.contains(&format!("{name}:"));
+        let place = (first..=last)
+            .find(|place| has(*place, name))
+            .or_else(|| only(&has_type))
+            .or_else(|| only(&has_value))?;
+        // A shorthand field only passes on a variable.
+        let place = if has_value(lines[place]) {
+            place
+        } else {
+            only(&|line| line.contains(&format!(" {name} = ")))?
+        };
         Some(place as u32 + 1)
     }
 

@@ -96,6 +96,11 @@ fn has(step: &Step, index: Index) -> Words {
     }
 }
 
+/// Whether the script reads one of these fields, and the message lacks it. Either side may have the wrong name.
+fn lacks_read_field(history: &History<'_>, message: &Sent, names: &[&str]) -> bool {
+    names.iter().any(|name| message.body[name].is_null() && history.source.contains(&format!(".{name}")))
+}
+
 /// A message with a false term or weight.
 pub(super) fn sender<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
     let (message, sender) = (step.message()?, history.sender(step)?);
@@ -130,6 +135,9 @@ pub(super) fn request<'a>(history: &History<'a>, step: &'a Step, is_granted: boo
         let is_true = message.carries(&[candidate.after.term, real.term.0, real.index.0]);
         return (!is_true).then(|| Suspect::unclear(step));
     };
+    if lacks_read_field(history, message, &["lastLogTerm", "lastLogIndex", "lastTerm"]) {
+        return Some(Suspect::unclear(step));
+    }
     let stated = term.value.max(0);
     let is_term_true = stated == i64::from(real.term.0);
     if is_term_true && index.value == i64::from(real.index.0) && !history.may_count_from_zero {
@@ -147,7 +155,7 @@ pub(super) fn identity<'a>(history: &History<'a>, step: &'a Step) -> Option<Susp
     let (message, candidate) = (step.message()?, history.candidate(step)?.node.to_string());
     let is_false = |name: &&str| match message.body[name].as_str() {
         Some(stated) => stated != candidate,
-        None => message.body[name].is_null() && history.source.contains(&format!(".{name}")),
+        None => lacks_read_field(history, message, &[name]),
     };
     ["candidateId", "candidate_id"].iter().any(is_false).then(|| Suspect::unclear(step))
 }
@@ -162,6 +170,9 @@ pub(super) fn append<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspec
     else {
         return (!entries.is_empty() && !start.is_some_and(is_stated)).then(|| Suspect::unclear(step));
     };
+    if lacks_read_field(history, message, &["prevLogTerm", "prevLogIndex", "prevTerm"]) {
+        return Some(Suspect::unclear(step));
+    }
     let rule = text!(
         "A leader must send its entries unchanged, with the index and the term of the entry just before them."
     );
@@ -202,6 +213,9 @@ pub(super) fn commit<'a>(
     let Some(field) = message.field(Meaning::Commit) else {
         return (!message.carries(&[leader.after.term, commit.0])).then(|| Suspect::unclear(step));
     };
+    if lacks_read_field(history, message, &["leaderCommit"]) {
+        return Some(Suspect::unclear(step));
+    }
     let truth = words!("its commit index is {commit}", commit);
     Suspect::new(history, step, &field, &truth, text!("A leader must send its own commit index."))
         .if_index(history, &field, misleads)

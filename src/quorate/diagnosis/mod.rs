@@ -130,10 +130,13 @@ impl Diagnosis {
             fact,
             details,
             rule: exercise.map(|_| rule),
-            line: field.and_then(|(sent, name)| sent.line_of(&name, source)).or_else(|| {
-                let line = line.filter(|line| !history.is_send_helper(*line));
-                call_start(source, probe.and_then(|probe| replay.line(step.index, &probe)).or(line)?)
-            }),
+            line: match field {
+                Some((sent, name)) => sent.line_of(&name, source),
+                None => probe
+                    .and_then(|probe| replay.line(step.index, &probe))
+                    .or(line.filter(|line| !history.is_send_helper(*line)))
+                    .and_then(|line| call_start(source, line)),
+            },
         })
     }
 
