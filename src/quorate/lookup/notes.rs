@@ -55,8 +55,9 @@ fn mentions(query: &str, names: &str) -> bool {
         phrases.any(|typed| {
             let is_distinct =
                 typed.len() >= DISTINCT_LEAST && (parts.len() == 1 || !parts[0].starts_with(&typed));
-            typed == name
-                || is_distinct && (name.starts_with(&typed) || strsim::osa_distance(&typed, &name) == 1)
+            let is_typo =
+                || typed.chars().next() == name.chars().next() && strsim::osa_distance(&typed, &name) == 1;
+            typed == name || is_distinct && (name.starts_with(&typed) || is_typo())
         })
     })
 }

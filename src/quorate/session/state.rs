@@ -179,12 +179,12 @@ impl Session {
     }
 }
 
-/// Changing one row corrects a question. Changing more begins another one, without the old leader, terms and promises.
+/// Replacing one row corrects a question. Replacing more begins another one, without the old leader, terms and promises.
 fn replace_rows(scenario: &mut Scenario, rows: Typed) {
     let before = Typed::rows(scenario);
     set_rows(scenario, rows);
     let after = Typed::rows(scenario);
-    if (0..before.len().max(after.len())).filter(|row| before.get(*row) != after.get(*row)).count() > 1 {
+    if before.iter().zip(&after).filter(|(old, new)| old.is_some() && old != new).count() > 1 {
         for node in &mut scenario.state {
             *node = NodeState { accepted: node.accepted.take(), ..NodeState::default() };
         }

@@ -3,7 +3,7 @@
 //! A caption is read from the trace up to the playhead only, so it cannot give away a later step.
 
 use crate::model::picture::Layout;
-use crate::model::{Lang, NodeSet, Notice, Span, Time, Tone, said};
+use crate::model::{Lang, NodeSet, Notice, Span, Text, Time, Tone, said};
 use crate::rounds::{Message, Part, Round, Rounds};
 use crate::scenario::Words;
 use crate::sim::{Cluster, Detail, Frame, Health, Kind, Loss, Record, Sieve};
@@ -75,15 +75,29 @@ fn is_step(run: &dyn Cluster, all: &Rounds, event: u32) -> bool {
         && (notice(run, cause) > Notice::Routine || records.iter().any(refuses))
         && (is_told(Notice::Step) || records.iter().all(|record| record.rule().is_none()))
         && !arrival(all, &places).is_some_and(|message| is_late(all, message) || is_ignored(message));
+    // The audience has seen the answer leave, and would otherwise count it.
+    let loses_answer = |message: &Message| {
+        let is_missed = loss(cause).is_some_and(|why| why == Loss::Down || !is_late(all, message));
+        is_missed && message.round.is_some() && matches!(message.part, Part::Grant | Part::Refusal)
+    };
     receives
-        || is_dropped(cause)
+        || loss(cause) == Some(Loss::Hand)
+        || arrival(all, &places).is_some_and(loses_answer)
         || is_told(Notice::Notable)
         || is_told(Notice::Step) && records.iter().any(changes_role)
         || begun(run, all, &places).is_some()
 }
 
-fn is_dropped(record: &Record) -> bool {
-    matches!(record.detail(), Detail::Vanish { why: Loss::Hand, .. })
+fn loss(record: &Record) -> Option<Loss> {
+    if let Detail::Vanish { why, .. } = record.detail() { Some(why) } else { None }
+}
+
+fn loss_sentence(why: Loss) -> Text {
+    match why {
+        Loss::Down => text!("{name} from {from} is lost, because {to} is down."),
+        Loss::Cut => text!("{name} from {from} to {to} is lost, because the link is cut."),
+        Loss::Hand | Loss::Chance | Loss::Broken => text!("{name} from {from} to {to} is dropped."),
+    }
 }
 
 /// Whether a node takes another role in some records, and not just another epoch.
@@ -197,19 +211,16 @@ pub(super) fn describe(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Opt
     let fact = records.iter().find_map(|record| run.trace().sending(record)?.sends());
     let headline = Words::each(|lang| {
         let name = fact.as_ref().map_or("", |fact| names::message_word(run.spec(), fact));
-        match (main, message) {
-            (Some((_, record)), _) => of_record(record, run, lang).text,
-            _ if is_dropped(cause) => said!(
-                lang,
-                "{name} from {from} to {to} is dropped.",
-                name,
-                from = cause.peer,
-                to = cause.node
-            ),
-            (None, Some(Message { from, to, .. })) => {
+        match (main, loss(cause), message) {
+            (Some((_, record)), ..) => of_record(record, run, lang).text,
+            (None, Some(why), _) => {
+                let (from, to) = (cause.peer.to_string(), cause.node.to_string());
+                loss_sentence(why).with(lang, &[("name", &name), ("from", &from), ("to", &to)])
+            }
+            (None, None, Some(Message { from, to, .. })) => {
                 said!(lang, "{to} receives {name} from {from}.", to, name, from)
             }
-            (None, None) => said!(lang, "{from} sends {name}.", from = cause.node, name),
+            (None, None, None) => said!(lang, "{from} sends {name}.", from = cause.node, name),
         }
     });
     let detail = Words::each(|lang| match (sequel, round.and_then(|round| Some((round, round.tally()?)))) {

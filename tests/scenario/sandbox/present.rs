@@ -188,3 +188,13 @@ fn a_leaders_card_has_the_indices_of_each_follower() {
     assert_eq!(indices(&lecture(), LEADER), [0, 1, 2, 4].map(|node| (node, 3, 2)));
     assert_eq!(indices(&elected, NodeId(0)), []);
 }
+
+#[test]
+fn a_vote_that_is_lost_on_its_way_is_a_step() {
+    let mut crashed = presented("raft/first-election", 5);
+    act(&mut crashed, Edit::Crash(LEADER));
+    captions_until(&mut crashed, "from S3 is lost, because S4 is down.");
+    let mut isolated = presented("raft/first-election", 5);
+    cut_off(&mut isolated, NodeSet::only(LEADER));
+    captions_until(&mut isolated, "from S3 to S4 is lost, because the link is cut.");
+}

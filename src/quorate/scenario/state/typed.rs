@@ -43,18 +43,21 @@ impl Typed {
     #[must_use]
     pub fn write(scenario: &Scenario) -> String {
         let rows = Self::rows(scenario);
-        if rows.iter().all(|row| row == EMPTY[0]) { String::new() } else { rows.join(" / ") }
+        if rows.iter().all(Option::is_none) {
+            return String::new();
+        }
+        Vec::from_iter(rows.iter().map(|row| row.as_deref().unwrap_or(EMPTY[0]))).join(" / ")
     }
 
-    /// The text of each row.
-    pub(crate) fn rows(scenario: &Scenario) -> Vec<String> {
+    /// The text of each row, unless it is empty.
+    pub(crate) fn rows(scenario: &Scenario) -> Vec<Option<String>> {
         let entry = |term: &Term| if *term == HOLE { EMPTY[0].to_owned() } else { term.to_string() };
         let row = |node: NodeId| match (scenario.state_of(node).accepted, scenario.logs.get(node.index())) {
-            (Some((ballot, value)), _) => format!("{value}@{ballot}"),
+            (Some((ballot, value)), _) => Some(format!("{value}@{ballot}")),
             (None, Some(log)) if scenario.entry.takes_logs && !log.is_empty() => {
-                Vec::from_iter(log.iter().map(entry)).join(" ")
+                Some(Vec::from_iter(log.iter().map(entry)).join(" "))
             }
-            (None, _) => EMPTY[0].to_owned(),
+            (None, _) => None,
         };
         scenario.stateful_nodes().into_iter().map(row).collect()
     }

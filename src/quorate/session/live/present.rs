@@ -33,8 +33,9 @@ impl Session {
     #[doc(hidden)]
     pub fn set_presented(&mut self, is_presented: bool) {
         self.is_presented = is_presented;
-        // The editor of a lesson needs its story.
-        if !is_presented && self.interrupted().is_some_and(Self::is_written) {
+        // The editor of a lesson needs its story, and an edited lesson is stored nowhere else.
+        if !is_presented && self.interrupted().is_some_and(|lesson| lesson.is_written() || lesson.is_edited())
+        {
             self.end_detour();
         }
     }

@@ -5,7 +5,7 @@ use super::DETAILED_MAX;
 use super::wording::{Tag, Wording};
 use crate::model::picture::{Body, Card, Chip, Logs};
 use crate::model::{ArgKind, NodeId, PRIORITY_USUAL, RoleWord, Text, said};
-use crate::sim::{Frame, Health, NodeFrame};
+use crate::sim::{Frame, Health, Kind, NodeFrame, Sieve};
 
 /// The most cells that a node without a card shows.
 const CELLS_MAX: usize = 2;
@@ -119,7 +119,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
     frame.nodes.iter().map(actor).collect()
 }
 
-/// The colour of a candidate whose epoch has a leader already, or an earlier node as a candidate.
+/// The colour of a candidate whose epoch has a leader already, or a candidate that began earlier.
 pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Option<u8> {
     let spec = words.spec;
     let own = node.gathering.filter(|_| !node.leads && spec.byzantine.is_none())?;
@@ -128,9 +128,20 @@ pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Opt
         return None;
     }
     let group = words.layout.groups.iter().find(|group| group.nodes.contains(node.id))?;
+    let trace = words.run.trace();
+    let began = |id| {
+        (
+            trace.last(0..trace.records_until(frame.event), &Sieve::of(&[Kind::Role]).at(id), &mut |_, _| {
+                true
+            }),
+            id,
+        )
+    };
     let is_ahead = |other: &&NodeFrame| match other.leads {
         true => other.epoch == own.epoch,
-        false => other.id < node.id && other.gathering.is_some_and(|other| other.epoch == own.epoch),
+        false => {
+            other.gathering.is_some_and(|other| other.epoch == own.epoch) && began(other.id) < began(node.id)
+        }
     };
     let ahead = frame.nodes.iter().filter(|other| group.nodes.contains(other.id)).filter(is_ahead).count();
     // The next colours are those of the next epochs.
