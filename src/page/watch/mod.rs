@@ -172,12 +172,16 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     // In a low, wide window the words stand beside the picture.
     let is_alone = has_votes && !has_side && !host.is_embedded();
     let is_presented = *mode == Mode::Present || host.page().asked().is_slide;
-    // The diagram of an election takes the room of the timeline, until the presenter changes the past.
+    let has_logs = host.read(|session| session.run().plan().logs.iter().any(|log| !log.is_empty()));
+    // The diagram of an election or of staged logs takes the room of the timeline, until the presenter changes the past.
     let is_lecture = is_alone
         && is_presented
         && seen.goal.is_none()
         && !seen.has_table
-        && host.read(|session| session.interrupted().unwrap_or(session).focused().layout().narrates_votes);
+        && host.read(|session| {
+            has_logs && sandbox::is_open(session)
+                || session.interrupted().unwrap_or(session).focused().layout().narrates_votes
+        });
     let is_inviting =
         seen.fresh && !seen.playing && *mode == Mode::Watch && !host.is_embedded() && host.read(is_first);
     // A phone shows either the timeline or the votes. It turns to those that a link or a goal is about.
@@ -192,7 +196,6 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         };
         html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
     };
-    let has_logs = host.read(|session| session.run().plan().logs.iter().any(|log| !log.is_empty()));
     let is_live = host.read(Session::is_live);
     let has_transport = host.read(sandbox::is_open)
         && !(host.is_embedded() && host.page().asked().controls == Controls::None);
