@@ -144,7 +144,7 @@ pub(crate) fn answer(question: u64) -> Option<usize> {
     get(&format!("{ANSWER}{question}"))?.parse().ok()
 }
 
-/// Stores that answer.
+/// Stores the index of the answer to the question with this key.
 pub(crate) fn keep_answer(question: u64, answer: usize) {
     set(&format!("{ANSWER}{question}"), &answer.to_string());
 }

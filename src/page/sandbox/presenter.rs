@@ -25,7 +25,7 @@ pub(crate) fn presenter(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         return card.unwrap_or_default();
     }
     let to_lesson = performs(host, Intent::Act(Action::Revert)).reform(|event| {
-        // This button goes.
+        // This button is about to be removed, so the focus must move.
         dom::focus_soon("go-on".to_owned());
         event
     });

@@ -225,7 +225,7 @@ impl App {
             self.host.act(Action::SetSpeed(Speed::Auto));
             self.host.act(Action::Look(Side::First));
         }
-        // The clicker of a slide deck must come to an end, which a live run does not have.
+        // Embeds are excluded, because a live run never ends and the clicker would not reach the next slide.
         self.host.set_presented(mode == Mode::Present && !self.asked.embed);
         self.host.set_answers(mode != Mode::Workbench);
         (self.mode, self.veil) = (mode, Veil::None);

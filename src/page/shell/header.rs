@@ -44,7 +44,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
             host.refresh();
         }
     };
-    let is_live = host.read(sandbox::is_open);
+    let is_sandbox = host.read(sandbox::is_open);
     let is_open = mode == Mode::Workbench;
     let (name, other) = match mode {
         Mode::Watch => (words::DETAILS, Mode::Workbench),
@@ -68,7 +68,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
         <header class="top">
             <div class="top-title"><h1>{ words::APP.get(lang) }</h1>{ subject }</div>
             <div class="top-status">{ status }</div>
-            if !is_live {
+            if !is_sandbox {
                 <button class="btn quiet" type="button" onclick={to_sandbox}>{ words::SANDBOX.get(lang) }</button>
             }
             <button class="btn quiet" type="button" onclick={host.shows(Shown::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
@@ -78,7 +78,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
             }
             <button class="btn quiet" type="button" disabled={mode == Mode::Watch && host.read(Session::is_blocked)} aria-expanded={(mode != Mode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
             // Elsewhere the way to the sandbox needs its room, and the language is among the tools.
-            if is_live { <LangButton {lang} on_lang={&props.on_lang} /> }
+            if is_sandbox { <LangButton {lang} on_lang={&props.on_lang} /> }
             <button class="btn" type="button" onclick={host.shows(shown)}>{ share.get(lang) }</button>
         </header>
     }

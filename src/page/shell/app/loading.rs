@@ -65,7 +65,7 @@ async fn read_address(asked: Asked) -> Result<Option<Found>, Missing> {
     spawn_local(async { _ = editing::fetch().await });
     let found = read(&dom::fragment()).await?;
     editing::fetch().await?;
-    // The editor of the starting state comes with the rest. A change of weights opens it if an invariant no longer holds.
+    // These scenarios may open the state editor, which is in the `rest` part, so they are not opened here.
     let is_live = quorate::scenario::is_live_link(&dom::fragment());
     Ok(found.filter(|(scenario, _)| scenario.state.is_empty() && !(is_live && scenario.has_state())))
 }
