@@ -6,24 +6,10 @@
   // From a disk, browsers load neither modules nor wasm, but they do open the page in one file.
   const PAGE = new URL(script.src.startsWith("file:") ? "quorate.html" : ".", script.src).href;
   const BLOCKS = "code.language-quorate, div.language-quorate, pre.quorate, .highlight-quorate";
-  const TEXTS = {
-    en: {
-      run: "Run it",
-      missing: "A file is missing: ",
-      lost: "Network error or missing file: ",
-      barred: "Not allowed by this page's policy (frame-src, connect-src, sandbox): ",
-      disk: "A local page cannot read this file: ",
-      wrong: "Expected a JSON scenario: ",
-    },
-    zh: {
-      run: "运行",
-      missing: "文件缺失：",
-      lost: "无法访问，或文件缺失：",
-      barred: "被本页策略禁止 (frame-src, connect-src, sandbox)：",
-      disk: "本地页面无法读取此文件：",
-      wrong: "此处应为 JSON 格式的场景：",
-    },
-  };
+  // What readers see. The cause of a failed download is for the writer, and is in English like the browser's own.
+  const RUN = { en: "Run it", zh: "运行" };
+  const RETRY = { en: "The interactive version did not load. Retry", zh: "无法加载交互版，点击重试" };
+  const WRONG = { en: "Expected a JSON scenario: ", zh: "此处应为 JSON 格式的场景：" };
 
   // Heights are reserved with padding, whose percentages refer to the width. `--quorate-room` estimates the height
   // that src/page/shell/embed/around.rs will ask for.
@@ -36,6 +22,7 @@
     ::slotted(*) { max-width: 100%; max-height: 100%; object-fit: contain; }
     p { margin: 0; text-align: center; overflow-wrap: anywhere; }
     button { padding: .6em 1.4em; border: 0; border-radius: 9px; background: #2457d6; color: #fff; font: 600 1em system-ui, sans-serif; cursor: pointer; }
+    p button { background: none; color: inherit; font: 13px system-ui, sans-serif; text-decoration: underline; }
     button:focus-visible { outline: 3px solid; outline-offset: 2px; }
     :host { --quorate-bars: 355px; --quorate-room: calc(clamp(clamp(360px, 50%, 450px), (560px - 100%) * 999, 470px) + var(--quorate-bars)); }
     :host(:is([open=stage], [open=sequence], [open=quorums])) { --quorate-bars: 164px; }
@@ -46,16 +33,16 @@
     :host([vary]) :is(div, iframe) { position: absolute; width: 100%; height: 100% !important; padding: 0; border: 0; border-radius: 0; }
     :host([vary]) div:not([hidden]) + iframe { opacity: 0; }
     :host([fit]) { height: 480px; contain: strict; }
-    :host([fit]) iframe { --size: calc(100% / var(--quorate-scale, 1)); width: var(--size); height: var(--size) !important; scale: var(--quorate-scale); transform-origin: 0 0; }
+    :host([fit]) iframe { width: calc(100% / var(--quorate-scale, 1)); height: calc(100% / var(--quorate-scale, 1)) !important; scale: var(--quorate-scale); transform-origin: 0 0; }
     :host(:is([vary], [fit])) div { height: 100%; grid-template-rows: minmax(0, 1fr); align-items: center; }
     :host([hidden]), [hidden] { display: none; }
     @media screen { :host(:not([vary], [fit])) div:not(:has(slot, [role])) { padding: calc(var(--quorate-room) / 2 - 40px) 16px; } }
     @media print { :host(:not([vary]))::before { padding: 0; } button, :has(slot) + iframe, :host([fit]) iframe { display: none; } :has(slot), :host([fit]) div { display: grid !important; } }`);
 
   /** An element: strict policies refuse markup as text. */
-  function make(name, attributes = {}, ...children) {
+  function make(name, attributes, ...children) {
     const element = document.createElement(name);
-    for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value);
+    for (const key in attributes) element.setAttribute(key, attributes[key]);
     element.append(...children);
     return element;
   }
@@ -77,13 +64,14 @@
 
   /** The addresses that this page's policy has blocked; of another site, only the origin. */
   const blocked = [];
-  addEventListener("securitypolicyviolation", ({ blockedURI }) => blockedURI && blocked.push(blockedURI));
+  addEventListener("securitypolicyviolation", (event) => event.blockedURI && blocked.push(event.blockedURI));
 
-  /** Why an address gave no answer, as a key of `TEXTS`. */
+  /** Why an address gave no answer. */
   function silence(address) {
-    if (address.startsWith("file:")) return address === PAGE ? "missing" : "disk";
+    if (address.startsWith("file:")) return address === PAGE ? "A file is missing: " : "A local page cannot read this file: ";
     // A sandboxed page has no origin; nor has a page on disk, which has no host either.
-    return (origin === "null" && location.host) || blocked.some((start) => address.startsWith(start)) ? "barred" : "lost";
+    const isBarred = (origin === "null" && location.host) || blocked.some((start) => address.startsWith(start));
+    return isBarred ? "Not allowed by this page's policy (frame-src, connect-src, sandbox): " : "Network error or missing file: ";
   }
 
   const runs = new Set();
@@ -92,15 +80,16 @@
   let asked = 0;
 
   class QuorateRun extends HTMLElement {
-    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label since hide live".split(" ");
+    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label since hide live autoplay".split(" ");
     #root = this.attachShadow({ mode: "open" });
-    #given = null;
-    #frame = null;
+    #given;
+    #frame;
     #state = {};
     #asks = new Map();
     #name = "Quorate";
-    #pressed = false;
-    #isNear = false;
+    #pressed;
+    #failedAt;
+    #isNear;
     #nearness = new IntersectionObserver((entries) => {
       this.#isNear = entries.pop().isIntersecting;
       if (this.#isNear && !this.#frame) this.#load() === "visible" ? this.#open() : this.#fetchTitle().catch(() => {});
@@ -110,6 +99,8 @@
     connectedCallback() {
       this.#root.adoptedStyleSheets = [sheet];
       runs.add(this);
+      // The poster takes up its room while the rest of the page is parsed.
+      this.#root.replaceChildren(this.#poster(make("slot")));
       whenRead(() => this.#begin());
     }
 
@@ -174,7 +165,7 @@
       try {
         this.#show(source);
       } catch (error) {
-        return this.#fail("wrong", error.message);
+        return this.#refuse(error.message);
       }
       if (this.#load() === "now" || this.#frame || !(source || this.getAttribute("src"))) this.#open();
       // Observing again brings a new report.
@@ -184,33 +175,51 @@
 
     #poster(picture) {
       // A figure starts without a button. The focus scrolls it into view.
-      if (this.#isFigure() && this.#load() !== "click" && !picture.role) return make("div", { tabindex: 0 }, picture);
+      if (this.#isFigure() && this.#load() !== "click") return make("div", { tabindex: 0 }, picture);
       const { lang, accent } = this.#asked();
-      const { run } = TEXTS[lang];
+      const run = RUN[lang];
       const button = make("button", { "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run);
       const poster = make("div", {}, picture, button);
       button.style.background = `lch(from ${accent} min(l, 44) c h / 1)`;
-      poster.addEventListener("click", () => {
-        this.#pressed = true;
-        this.play().catch(() => {});
-        this.#frame?.focus();
-      });
+      poster.onclick = this.#start;
       return poster;
     }
+
+    /** Handles a click on the poster. A figure that loads by itself is only retried, not played. */
+    #start = () => {
+      this.#pressed = true;
+      if (this.#isFigure() && this.#load() !== "click") this.#open();
+      else this.play().catch(() => {});
+      this.#frame?.focus();
+    };
 
     #end(error, ...shown) {
       this.#frame = null;
       this.#state = {};
       this.#root.replaceChildren(...shown);
-      this.#asks.forEach(({ reject }) => reject(error));
+      this.#asks.forEach(([, , reject]) => reject(error));
       this.#asks.clear();
     }
 
-    #fail(what, why) {
-      const sentence = TEXTS[this.#asked().lang][what] + why;
-      const said = make("p", { role: "alert" }, sentence);
-      this.#end(new Error(sentence), what === "wrong" ? make("div", {}, said) : this.#poster(said));
-      this.dispatchEvent(new CustomEvent("error", { detail: { error: sentence } }));
+    #fail(error, poster) {
+      this.#end(new Error(error), poster);
+      this.dispatchEvent(new CustomEvent("error", { detail: { error } }));
+    }
+
+    /** Shows a writer's mistake in place of the poster. */
+    #refuse(why) {
+      const error = WRONG[this.#asked().lang] + why;
+      this.#fail(error, make("div", {}, make("p", { role: "alert" }, error)));
+    }
+
+    /** Keeps the poster after a failed download. Without one, the cause takes its place. */
+    #offerRetry(error) {
+      const line = make("p", {}, make("button", {}, RETRY[this.#asked().lang]));
+      const poster = make("div", {}, this.#root.querySelector("slot") ?? make("p", { role: "alert" }, error), line);
+      poster.onclick = this.#start;
+      this.#failedAt = Date.now();
+      console.error("Quorate:", error);
+      this.#fail(error, poster);
     }
 
     async #open() {
@@ -218,19 +227,19 @@
       this.#frame = frame;
       const file = this.#given ? "" : this.getAttribute("src");
       let source = this.#source();
-      const fail = (what, why) => this.#frame === frame && this.#fail(what, why);
+      const fail = (error) => this.#frame === frame && this.#offerRetry(error);
       try {
         if (file) {
           const answer = await fetch(file);
-          if (!answer.ok) fail(answer.status === 404 ? "missing" : "lost", `${file}: ${answer.status}`);
+          if (!answer.ok) fail((answer.status === 404 ? "A file is missing: " : "Network error or missing file: ") + `${file}: ${answer.status}`);
           source = (await answer.text()).trim();
         }
       } catch {
         // A policy reports what it has blocked a moment later.
-        return setTimeout(() => fail(silence(make("a", { href: file }).href), file), 100);
+        return setTimeout(() => fail(silence(make("a", { href: file }).href) + file), 100);
       }
       if (this.#frame !== frame) return;
-      if (!source || (file && !/^{/.test(source))) return this.#fail("wrong", file ? `src=${file}` : "<quorate-run>");
+      if (!source || (file && !/^{/.test(source))) return this.#refuse(file ? `src=${file}` : "<quorate-run>");
       try {
         this.#show(source);
       } catch {
@@ -239,7 +248,8 @@
       frame.title = this.#name;
       const look = this.#asked();
       frame.look = JSON.stringify(look);
-      const query = new URLSearchParams({ embed: "", ...look });
+      // A retry has a new address, because after a redeploy the cached page names files that are gone.
+      const query = new URLSearchParams({ embed: this.#failedAt ?? "", ...look });
       const open = this.getAttribute("open") || (this.getAttribute("since") || this.getAttribute("hide") ? "sequence" : "watch");
       const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open });
       // slides.js sets `slide`.
@@ -249,8 +259,9 @@
       if (this.#isFigure()) query.set("vary", this.getAttribute("vary"));
       if (this.getAttribute("at")) hash.set("t", this.getAttribute("at"));
       if (this.getAttribute("live") !== null) hash.set("live", this.getAttribute("live") || "1");
+      if (this.getAttribute("autoplay") !== null) query.set("autoplay", this.getAttribute("autoplay") || "1");
       frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;
-      const wait = (time) => setTimeout(() => frame.heard || fail(silence(PAGE), PAGE), time);
+      const wait = (time) => setTimeout(() => frame.heard || fail(silence(PAGE) + PAGE), time);
       frame.onload = frame.onerror = () => wait(3000);
       // Offline, Firefox fires no event.
       wait(30000);
@@ -265,7 +276,7 @@
     /** Asks the run for something, once it is ready. */
     #ask(request) {
       const message = { id: ++asked, ...request };
-      const answer = new Promise((resolve, reject) => this.#asks.set(message.id, { message, resolve, reject }));
+      const answer = new Promise((resolve, reject) => this.#asks.set(message.id, [message, resolve, reject]));
       if (!this.#frame) this.#open();
       if (this.#frame?.ready) this.#post(message);
       this.look();
@@ -277,21 +288,22 @@
       const frame = this.#frame;
       if (!frame || source !== frame.contentWindow || data?.quorate !== 1) return;
       frame.heard = true;
-      const { event, id, error, height, asleep } = data;
+      const { event, id, error, height, asleep, unloaded } = data;
+      if (unloaded) return this.#offerRetry(error);
       const { at } = this.#state;
       // To the page, a run that sleeps (see sleep.js) has been ready all the time.
       const isWaking = frame.wasReady && !frame.ready;
       if (asleep) frame.ready = frame.look = false;
       if (height) frame.style.height = `${height + 2}px`;
       Object.assign(this.#state, data);
-      const ask = this.#asks.get(id);
+      const [, resolve, reject] = this.#asks.get(id) ?? [];
       this.#asks.delete(id);
-      error ? ask?.reject(new Error(error)) : ask?.resolve(data);
+      error ? reject?.(new Error(error)) : resolve?.(data);
       if (!frame.ready && (event === "ready" || event === "error")) {
         frame.ready = frame.wasReady = true;
         this.#root.querySelector("div")?.setAttribute("hidden", "");
         if (isWaking && at !== data.at) this.#post({ do: "seek", at });
-        this.#asks.forEach(({ message }) => this.#post(message));
+        this.#asks.forEach(([message]) => this.#post(message));
       }
       this.look();
       if (event && (error || !isWaking)) this.dispatchEvent(new CustomEvent(event, { detail: data }));
@@ -334,7 +346,7 @@
   customElements.define("quorate-run", QuorateRun);
 
   const upgraded = new WeakSet();
-  const asks = { ...Object.fromEntries(new URL(script.src).searchParams), ...script.dataset };
+  const asks = new URL(script.src).searchParams;
 
   /** Puts a run in place of each block, which stays: a framework may be about to take hold of it. */
   function upgrade() {
@@ -345,10 +357,10 @@
       upgraded.add(block);
       const run = make("quorate-run");
       QuorateRun.observedAttributes.forEach((name, index) => {
-        const read = (value) => (name === "live" && value === "" ? "1" : value);
+        const read = (value) => (/live|autoplay/.test(name) && value === "" ? "1" : value);
         // The first three are not taken from a block: it contains its scenario, and its `lang` may be "quorate".
         const own = (element) => read(element.dataset[name]) || read(element.getAttribute(name));
-        const value = (index > 2 && (own(found) || own(block))) || read(asks[name]);
+        const value = (index > 2 && (own(found) || own(block))) || read(script.dataset[name] ?? asks.get(name));
         if (value) run.setAttribute(name, value);
       });
       run.scenario = (block.querySelector("code, pre") ?? block).textContent;

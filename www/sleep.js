@@ -13,11 +13,14 @@
  * @property {string} html
  * @property {string[][]} root the attributes of `<html>`
  * @property {boolean[]} sheets whether each style sheet is enabled
+ * @property {boolean} [isRetried] whether the run has already failed to start behind this snapshot
  */
 
 /** How long a frame must be idle before it sleeps, in ms. */
 const IDLE_MS = 1_000;
 const CONTROLS = "a[href], button, input, select, [tabindex]";
+/** The same line as below a poster in embed.js. */
+const RETRY = { en: "The interactive version did not load. Retry", zh: "无法加载交互版，点击重试" };
 
 const root = document.documentElement;
 const app = /** @type {HTMLElement} */ (document.getElementById("app"));
@@ -32,6 +35,7 @@ const tellAsleep = () => parent.postMessage({ quorate: 1, asleep: true }, "*");
  */
 let shown;
 let isAsleep = false;
+let hasFailed = false;
 /** A browser that has lost a snapshot in a reload would lose the next one too. */
 let losesSnapshots = performance.getEntriesByType("navigation").some((entry) => "type" in entry && entry.type === "reload");
 
@@ -60,11 +64,53 @@ function takeSnapshot() {
   };
 }
 
-/** Whether a reload would keep the picture. Without a network, the browser's error page would replace it. */
+/**
+ * Whether a reload would keep the picture. Without a network, the browser's error page would replace it. During a deployment,
+ * the page may name a script that is not there.
+ */
 async function canReload() {
   if (losesSnapshots) return false;
   if (location.protocol === "file:") return true;
-  return navigator.onLine && fetch(location.href, { method: "HEAD", cache: "no-store" }).then(({ ok }) => ok, () => false);
+  if (!navigator.onLine) return false;
+  try {
+    const page = await (await fetch(location.href, { cache: "no-store" })).text();
+    const script = page.match(/\bstart[-\w]*\.js\b/)?.[0];
+    return !!script && (await fetch(script, { method: "HEAD" })).ok;
+  } catch {
+    return false;
+  }
+}
+
+/** Reloads the frame, which then shows a snapshot. */
+function reload() {
+  save({ snapshot: { ...(shown ?? takeSnapshot()), isRetried: hasFailed } });
+  isAsleep = true;
+  tellAsleep();
+  location.reload();
+}
+
+/**
+ * Keeps the snapshot of a run that could not start. The first failure reloads the frame, because a redeploy renames the files.
+ * Otherwise the reader is offered a retry. Returns whether the frame is reloading.
+ */
+export async function recover() {
+  hasFailed = true;
+  const retry = async () => {
+    const isPossible = await canReload();
+    if (isPossible) reload();
+    return isPossible;
+  };
+  if (!shown?.isRetried && (await retry())) return true;
+  const textContent = root.lang.startsWith("zh") ? RETRY.zh : RETRY.en;
+  const button = Object.assign(document.createElement("button"), { className: "not-loaded", textContent, onclick: retry });
+  for (const control of document.querySelectorAll(".snapshot :is(button, input, select)")) control.setAttribute("disabled", "");
+  document.body.append(button);
+  // The frame keeps its height, so the snapshot shrinks to make room for the line.
+  const cover = /** @type {HTMLElement} */ (document.querySelector(".snapshot"));
+  Object.assign(cover.style, { scale: 1 - button.offsetHeight / innerHeight, transformOrigin: "top" });
+  if (document.hasFocus()) button.focus({ preventScroll: true });
+  addEventListener("online", retry);
+  return false;
 }
 
 /**
@@ -76,11 +122,7 @@ export function watch(frame) {
   const maySleep = () =>
     frame.host.isIdle && !isAsleep && (isFigure || !frame.isUsed) && !document.hasFocus() && !document.querySelector(".stopped, .embed-refusal");
   const sleep = async () => {
-    if (!(maySleep() && (await canReload()) && maySleep())) return;
-    save({ snapshot: shown ?? takeSnapshot() });
-    isAsleep = true;
-    tellAsleep();
-    location.reload();
+    if (maySleep() && (await canReload()) && maySleep()) reload();
   };
   let timer = 0;
   const check = () => {
@@ -129,7 +171,9 @@ function show(snapshot) {
   shown = snapshot;
   return () => {
     const focused = [...cover.querySelectorAll(CONTROLS)].findIndex((control) => control === document.activeElement);
-    const control = app.querySelectorAll(CONTROLS)[focused];
+    const controls = [...app.querySelectorAll(CONTROLS)];
+    // The position is less reliable than an id, because the diagram may not be drawn yet.
+    const control = controls.find(({ id }) => id && id === document.activeElement?.id) ?? controls[focused];
     app.style.opacity = "";
     app.inert = false;
     if (document.hasFocus() && (control instanceof HTMLElement || control instanceof SVGElement)) control.focus({ preventScroll: true });
@@ -172,5 +216,5 @@ export async function untilWoken(frame, snapshot) {
     return !frame.host.isIdle || document.hasFocus();
   });
   isAsleep = false;
-  until(() => frame.host.isReady).then(uncover);
+  until(() => frame.host.isReady && !hasFailed).then(uncover);
 }

@@ -9,7 +9,15 @@ function tell(message) {
   if (parent !== window) parent.postMessage({ quorate: 1, ...message }, "*");
 }
 
-function stopped(error) {
+/** Sends the `error` event, and refuses all later requests. If `unloaded`, embed.js shows its poster again. */
+function report(error, unloaded) {
+  addEventListener("message", ({ data }) => {
+    if (data?.quorate === 1 && data.id) tell({ id: data.id, error: String(error) });
+  });
+  tell({ event: "error", error: String(error), unloaded });
+}
+
+function stopped(error, unloaded) {
   if (document.querySelector("[role=alert].stopped")) return;
   const card = document.createElement("div");
   card.className = "stopped";
@@ -24,24 +32,41 @@ function stopped(error) {
   card.append(sentence, reason, reload);
   document.querySelector(".loading")?.remove();
   document.body.prepend(card);
-  // Whoever asks for something from now on is told as well.
-  addEventListener("message", ({ data }) => {
-    if (data?.quorate === 1 && data.id) tell({ id: data.id, error: String(error) });
-  });
-  tell({ event: "error", error: String(error) });
+  report(error, unloaded);
 }
 
-// A panic in the wasm, which can be at any time after the start as well, is an error of this kind.
-addEventListener("error", ({ error }) => {
-  if (error instanceof WebAssembly.RuntimeError) stopped(error);
+/** sleep.js, if this frame has started with a snapshot. */
+let sleeper;
+let hasFailed = false;
+/** What the policy of this page has blocked. A blocked download looks like a network error otherwise. */
+let blocked = "";
+addEventListener("securitypolicyviolation", ({ effectiveDirective, blockedURI, disposition }) => {
+  if (disposition === "enforce") blocked = ` (Content-Security-Policy: ${effectiveDirective} blocks ${blockedURI})`;
 });
+
+/** Handles a file that could not be loaded before the first picture. */
+async function notLoaded(error) {
+  if (hasFailed) return;
+  hasFailed = true;
+  const cause = error + blocked;
+  console.error(cause);
+  if (!sleeper) stopped(cause, true);
+  else if (!(await sleeper.recover())) report(cause);
+}
+
+addEventListener("error", ({ error, target }) => {
+  // A panic in the wasm, which can be at any time after the start as well, is an error of this kind.
+  if (error instanceof WebAssembly.RuntimeError) stopped(error);
+  // The poster of embed.js is better than a run without styles.
+  if (target.rel === "stylesheet" && frame.host.look && !frame.host.isReady) notLoaded(`${target.href} could not be fetched.`);
+}, true);
 
 // The wasm cannot fetch its other parts, and has written why in its place.
 addEventListener("stopped", () => {
   const app = document.getElementById("app");
   const why = app.textContent;
   app.replaceChildren();
-  stopped(why);
+  notLoaded(why);
 });
 
 /** Hands the keys of a presenter's clicker to the page around, which would not hear them while this one has the focus. */
@@ -86,7 +111,8 @@ try {
   // The name is trusted only in a frame without an origin, because the parent can set it.
   const isNamed = parent !== window && origin === "null" && window.name.startsWith('{"snapshot"');
   const saved = isNamed ? JSON.parse(window.name) : history.state;
-  if (saved?.snapshot) await (await sleep()).untilWoken(frame, saved.snapshot);
+  if (saved?.snapshot) sleeper = await sleep();
+  if (sleeper) await sleeper.untilWoken(frame, saved.snapshot);
   else tell({ event: "start" });
   showFirst();
   const { default: start } = await import(new URL(module, document.baseURI));
@@ -94,6 +120,6 @@ try {
   // Kept for when there is no network, once nothing is waited for; not from other people's pages, where it would be kept for each.
   if (offline && parent === window) setTimeout(() => navigator.serviceWorker?.register(offline).catch(() => {}), 5_000);
 } catch (error) {
-  console.error(error);
-  stopped(error);
+  // A policy reports what it has blocked a moment later.
+  setTimeout(notLoaded, 100, error);
 }

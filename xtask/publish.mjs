@@ -2,7 +2,7 @@
 //
 // Beside it come offline.js, which keeps it for when there is no network, and quorate.html, which is all of it in one file.
 
-import { transformSync } from "esbuild";
+import { buildSync, transformSync } from "esbuild";
 import { createHash } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
@@ -27,16 +27,21 @@ function filesOf(dist) {
   return names.filter((name) => extname(name) && !BESIDE.includes(name.split("/")[0])).sort();
 }
 
-/** Minifies the style sheets, embed.js and the scripts that load before the first picture. */
+/** Minifies the style sheets and the scripts that load before the first picture. */
 function minify(dist) {
-  for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" }).filter((name) => /^(quorate-page-.*|embed|first|start|snippets.*load)\.js$|^[\w-]+\.css$/.test(name))) {
+  for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" }).filter((name) => /^(quorate-page-.*|first|start|snippets.*load)\.js$|^[\w-]+\.css$/.test(name))) {
     const how = name.endsWith(".css") ? { loader: "css", minifyWhitespace: true } : { minify: true };
-    // embed.js is read in the encoding of its host page.
-    const charset = name === "embed.js" ? "ascii" : "utf8";
-    const shorter = (css) => transformSync(css, { loader: "css", minify: true }).code.trim();
-    const text = readFileSync(join(dist, name), "utf8").replace(/(?<=replaceSync\(`)[^`]*/, shorter);
-    writeFileSync(join(dist, name), transformSync(text, { ...how, charset }).code);
+    writeFileSync(join(dist, name), transformSync(readFileSync(join(dist, name), "utf8"), { ...how, charset: "utf8" }).code);
   }
+}
+
+/** Minifies embed.js and its style sheet. The result is ASCII, because it is read in the encoding of its host page. */
+function minifyEmbed(dist) {
+  const outfile = join(dist, "embed.js");
+  const shorter = (css) => transformSync(css, { loader: "css", minify: true }).code.trim();
+  const contents = readFileSync(outfile, "utf8").replace(/(?<=replaceSync\(`)[^`]*/, shorter);
+  // esbuild shortens a bundle more than a single file. With "esm", it adds no wrapper to the script's own.
+  buildSync({ stdin: { contents }, outfile, bundle: true, format: "esm", minify: true, charset: "ascii" });
 }
 
 /** Names scripts after what is in them, as Trunk does with the rest: none meets one of another version. */
@@ -133,6 +138,7 @@ function intoOneFile(dist) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [dist] = process.argv.slice(2);
   minify(dist);
+  minifyEmbed(dist);
   nameByContent(dist);
   addLicences(dist);
   intoOneFile(dist);

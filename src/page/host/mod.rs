@@ -53,8 +53,8 @@ pub(crate) enum Wish {
     Frame,
     /// Show a short message.
     Toast(AttrValue),
-    /// Show why something could not be done.
-    Complaint(AttrValue),
+    /// Show why something could not be done, with a button if it can be retried.
+    Complaint(AttrValue, Option<yew::Callback<()>>),
     /// Fetch the part of the page that can change a scenario.
     Change,
     /// Show a dialog.
@@ -501,7 +501,12 @@ impl Host {
 
     /// Shows why something could not be done; the message stays until it is closed.
     pub(crate) fn complain(&self, message: impl Into<AttrValue>) {
-        self.inner.wish.emit(Wish::Complaint(message.into()));
+        self.inner.wish.emit(Wish::Complaint(message.into(), None));
+    }
+
+    /// Says that a download has failed, with a button that calls `retry`.
+    pub(crate) fn offer_retry(&self, message: &'static str, retry: Callback<()>) {
+        self.inner.wish.emit(Wish::Complaint(message.into(), Some(retry)));
     }
 
     /// Shows a dialog. Asking for the editor of the lesson while it is in sight closes it.

@@ -218,6 +218,13 @@ pub(crate) fn set_root_property(name: &str, value: &str) {
     }
 }
 
+/// Reloads the page.
+pub(crate) fn reload() {
+    if let Some(window) = window() {
+        let _ = window.location().reload();
+    }
+}
+
 /// The address without query and fragment.
 pub(crate) fn base_address() -> String {
     let location = window().map(|window| window.location());

@@ -11,6 +11,9 @@ extern "C" {
     #[wasm_bindgen(catch, js_name = importBundle)]
     async fn import_bundle(name: &str) -> Result<JsValue, JsValue>;
 
+    #[wasm_bindgen(js_namespace = console, js_name = error)]
+    fn log_error(cause: JsValue);
+
     type InterpreterBundle;
     #[wasm_bindgen(catch, method, js_name = loadInterpreter)]
     async fn load(this: &InterpreterBundle) -> Result<JsValue, JsValue>;
@@ -18,14 +21,14 @@ extern "C" {
 
 /// The exports of a bundle.
 pub(crate) async fn import(name: &str) -> Result<JsValue, ()> {
-    import_bundle(name).await.map_err(drop)
+    import_bundle(name).await.map_err(log_error)
 }
 
 /// Makes scripts run on this thread, unless they do already.
 pub(crate) async fn load() -> Result<(), ()> {
     if !sandbox::is_ready() {
         let bundle: InterpreterBundle = import("interpreter").await?.unchecked_into();
-        binding::install(bundle.load().await.map_err(drop)?);
+        binding::install(bundle.load().await.map_err(log_error)?);
     }
     Ok(())
 }

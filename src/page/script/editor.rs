@@ -121,8 +121,13 @@ pub(super) fn Editor(props: &PanelProps) -> Html {
     let (host, lang) = (props.host.clone(), props.lang);
     let room = use_node_ref();
     let fetched = use_state_eq(|| handle(&host).map(|_| Ok(())));
-    let (setter, mounted) = (fetched.setter(), host.state());
-    use_effect_with((), move |()| spawn_local(async move { setter.set(Some(fetch(mounted).await)) }));
+    let (setter, mounted) = (fetched.setter(), host.state::<Mounted>());
+    let load = Callback::from(move |()| {
+        let (setter, mounted) = (setter.clone(), Rc::clone(&mounted));
+        spawn_local(async move { setter.set(Some(fetch(mounted).await)) });
+    });
+    let retry = load.reform(|_: MouseEvent| ());
+    use_effect_with((), move |()| load.emit(()));
     use_effect_with((host.clone(), *fetched, room.clone()), |(host, _, room)| {
         handle(host).zip(room.cast::<Element>()).inspect(|(editor, room)| editor.attach(room));
     });
@@ -145,7 +150,12 @@ pub(super) fn Editor(props: &PanelProps) -> Html {
         <div class="code-room">
             <div ref={room} />
             if fetched.is_none() { <p class="hint">{ words::FETCHING_EDITOR.get(lang) }</p> }
-            if *fetched == Some(Err(())) { <p role="alert">{ words::NO_EDITOR.get(lang) }</p> }
+            if *fetched == Some(Err(())) {
+                <p role="alert">
+                    { words::NO_EDITOR.get(lang) }{ " " }
+                    <button class="btn" type="button" onclick={retry}>{ crate::words::FETCH_AGAIN.get(lang) }</button>
+                </p>
+            }
         </div>
     }
 }

@@ -25,6 +25,7 @@ use quorate::model::late::{Functions, Late};
 use quorate::model::{Fact, Lang, Text};
 use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent, Session};
+use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 pub(crate) use ways::{adopt, cards, open_code};
 use yew::prelude::*;
@@ -62,6 +63,17 @@ pub(crate) async fn fetch() -> Result<(), Text> {
 
 /// Fetches what scripts need, and goes on unless something else has been opened meanwhile.
 pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
+    fetch_then(host, NO_INTERPRETER, Box::new(then));
+}
+
+/// Says `why` a script is not open, with a button that fetches what it needs again and then continues.
+pub(crate) fn offer_retry(host: &Host, why: Text, then: Box<dyn FnOnce(&Host)>) {
+    let (retrying, then) = (host.clone(), Cell::new(Some(then)));
+    let retry = move |()| then.take().into_iter().for_each(|then| fetch_then(&retrying, why, then));
+    host.offer_retry(why.get(host.lang()), retry.into());
+}
+
+fn fetch_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Host)>) {
     let host = host.clone();
     spawn_local(async move {
         let opened = || host.read(|session| ByAddress(session.opened().clone()));
@@ -72,7 +84,7 @@ pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
         match fetched {
             Ok(()) if before == opened() => then(&host),
             Ok(()) => {}
-            Err(why) => host.complain(why.get(host.lang())),
+            Err(_) => offer_retry(&host, failure, then),
         }
     });
 }

@@ -4,7 +4,7 @@ crate::words::words! {
     WRITE: "Write your own node";
     WRITE_HELP: "Five JavaScript exercises that run in your browser. The test searches for a run in which your code fails and minimises it.";
     OWN_NODE: "Your own node (JavaScript)";
-    NO_EDITOR: "The editor could not be fetched. Check your connection and reload the page.";
+    NO_EDITOR: "The editor could not be fetched. Check your connection.";
     FETCHING_EDITOR: "Loading the editor…";
     CODE: "Code";
     PANELS: "Side panels";

@@ -23,6 +23,8 @@ pub(super) struct Address {
     seen: String,
     /// The scenario that came by a link. It may be an edited copy, but the edits are somebody else's.
     received: Option<Rc<Scenario>>,
+    /// The scenario that is shown because the one in the address or the storage could not be downloaded.
+    stand_in: Option<Rc<Scenario>>,
 }
 
 /// The state of the page, as a reload should restore it.
@@ -124,7 +126,12 @@ impl Address {
             .filter(|_| open.has_original || open.goal.is_some())
             .map(|_| Rc::clone(&open.scenario));
         let written = holds.map(|fragment| (fragment, open.clone()));
-        Self { written, open, at_ms: f64::MIN, seen: dom::fragment(), received }
+        Self { written, open, at_ms: f64::MIN, seen: dom::fragment(), received, stand_in: None }
+    }
+
+    /// Leaves the address alone until the open scenario changes, and then keeps it in the history.
+    pub(super) fn stand_in(&mut self) {
+        self.stand_in = Some(Rc::clone(&self.open.scenario));
     }
 
     /// Whether a fragment is the one written last.
@@ -159,7 +166,8 @@ impl Address {
     }
 
     fn is_behind(&self) -> bool {
-        !self.written.as_ref().is_some_and(|(_, written)| written.is(&self.open))
+        !self.stand_in.as_ref().is_some_and(|shown| Rc::ptr_eq(shown, &self.open.scenario))
+            && !self.written.as_ref().is_some_and(|(_, written)| written.is(&self.open))
     }
 
     /// The time to wait, in ms, before the address may be written again, with at least `gap_ms` between two
@@ -194,7 +202,8 @@ impl Address {
     fn put(&mut self, host: &Host, is_another: bool) {
         let (link, made_from) = self.open.links(host);
         // In a frame, new entries would be steps back in the surrounding page.
-        let is_another = is_another && !self.holds(&link) && !dom::is_framed();
+        let is_another =
+            (self.stand_in.take().is_some() || is_another) && !self.holds(&link) && !dom::is_framed();
         dom::set_fragment(&link, made_from.as_deref(), is_another);
         self.store(host, &link, made_from.as_deref());
         self.written = Some((link, self.open.clone()));

@@ -61,9 +61,9 @@ fn render(root: web_sys::Element, page: Page, opened: Opened) {
     yew::Renderer::<App>::with_root_and_props(root, Begun::new(page, opened)).render();
 }
 
-/// Gives up before the page is drawn. `start.js` says why, in the page and to the page around.
-fn stop(root: &web_sys::Element, why: Text) {
-    root.set_text_content(Some(why.get(storage::lang())));
+/// Gives up after a failed download, before the page is drawn. `start.js` says why, in the page and to the page around.
+pub(super) fn stop(root: &web_sys::Element, why: Text) {
+    root.set_text_content(Some(why.get(first_lang(Page::default().asked()))));
     dom::dispatch("stopped");
 }
 
@@ -269,7 +269,7 @@ impl Component for App {
         let asked = page.asked();
         let lang = first_lang(asked);
         let theme = asked.theme.unwrap_or_else(storage::theme);
-        let Opened { session, asked: held, complaint } =
+        let Opened { session, asked: held, complaint, stand_in } =
             ctx.props().opened.take().expect("a session for each page");
         let mode = if asked.embed {
             asked.mode
@@ -278,13 +278,17 @@ impl Component for App {
             let kept = || if held || rest::rest().is_none() { None } else { storage::mode() };
             Mode::asked(&dom::fragment()).or_else(kept).unwrap_or_else(|| Mode::usual(&session))
         };
-        let address = Address::of(&session, mode, held.then(dom::fragment));
+        let mut address = Address::of(&session, mode, held.then(dom::fragment));
         let host = Host::new(page, session, lang, theme, asked.embed, ctx.link().callback(Msg::Wish));
         host.set_view(asked.view.and_then(View::staged));
         dom::set_root("lang", lang.tag());
         dom::set_root("data-theme", storage::theme_name(theme));
         if let Some(complaint) = complaint {
             host.complain(complaint);
+        }
+        if let Some(explain) = stand_in {
+            address.stand_in();
+            explain(&host);
         }
         let mut app = Self {
             asked,
@@ -324,7 +328,7 @@ impl Component for App {
         match msg {
             Msg::Frame(now) => return self.on_frame(ctx, now),
             Msg::Wish(Wish::Toast(text)) => self.toasts.notify(&self.host, text),
-            Msg::Wish(Wish::Complaint(text)) => self.toasts.complain(&self.host, text),
+            Msg::Wish(Wish::Complaint(text, retry)) => self.toasts.complain(&self.host, text, retry),
             Msg::Wish(Wish::Frame) => {
                 self.frames.request();
                 return false;
@@ -380,7 +384,7 @@ impl Component for App {
                 } else {
                     if waiting.is_some() {
                         self.host.forget_changes();
-                        self.toasts.complain(&self.host, words::NOT_FETCHED.get(self.host.lang()).into());
+                        self.host.complain(words::NOT_FETCHED.get(self.host.lang()));
                     }
                     let link = ctx.link().clone();
                     dom::after(AGAIN_MS, move || link.send_message(Msg::Ahead));

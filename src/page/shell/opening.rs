@@ -1,6 +1,7 @@
 //! Decides what is open at the start: the scenario in the address, the one open last time, or the first
 //! protocol's sandbox.
 
+use crate::host::Host;
 use crate::host::mode::field;
 use crate::host::storage::{self, Kept};
 use crate::host::student::{Students, owner};
@@ -24,6 +25,37 @@ pub(crate) struct Opened {
     /// Whether the address asked for this scenario.
     pub(crate) asked: bool,
     pub(crate) complaint: Option<String>,
+    /// If the session stands in for one that could not be downloaded, the function that tells the reader.
+    pub(crate) stand_in: Option<fn(&Host)>,
+}
+
+impl Opened {
+    const fn new(session: Session, asked: bool) -> Self {
+        Self { session, asked, complaint: None, stand_in: None }
+    }
+}
+
+/// Why an embed shows no run.
+pub(crate) enum OpenError {
+    /// A download failed, so a retry may succeed.
+    Download(Text),
+    /// The writer has made a mistake.
+    Invalid(String),
+}
+
+impl From<String> for OpenError {
+    fn from(why: String) -> Self {
+        Self::Invalid(why)
+    }
+}
+
+impl OpenError {
+    pub(crate) fn sentence(self, lang: Lang) -> String {
+        match self {
+            Self::Download(why) => why.get(lang).to_owned(),
+            Self::Invalid(why) => why,
+        }
+    }
 }
 
 /// Opens a session. A short run is complete at once, as an embed that is out of sight gets no animation frames.
@@ -54,7 +86,7 @@ pub(crate) fn is_first_visit() -> bool {
 
 /// The sandbox of the first protocol.
 pub(crate) fn sandbox() -> Opened {
-    Opened { session: start((Scenario::sandbox(&PROTOCOLS[0]), None), true), asked: false, complaint: None }
+    Opened::new(start((Scenario::sandbox(&PROTOCOLS[0]), None), true), false)
 }
 
 /// The first scenario of the gallery.
@@ -62,12 +94,12 @@ fn first() -> Opened {
     let entry = PROTOCOLS.first().expect("the catalogue has a protocol");
     let known = entry.scenarios.first().and_then(|(id, _)| read(id));
     let scenario = known.unwrap_or_else(|| Scenario::plain(entry, 5));
-    Opened { session: start((scenario, None), false), asked: false, complaint: None }
+    Opened::new(start((scenario, None), false), false)
 }
 
 /// Opens the scenario in an address that [has no original](has_original).
 pub(crate) fn without_original(found: Found) -> Opened {
-    Opened { session: start(found, is_live_link(&dom::fragment())), asked: true, complaint: None }
+    Opened::new(start(found, is_live_link(&dom::fragment())), true)
 }
 
 /// Whether the address names an original, or the lesson of a goal.
@@ -120,8 +152,7 @@ pub(crate) fn withheld(
     students.has_left(owner(copy)?).then(|| script::homework::blank(copy, lang))
 }
 
-/// The session at the start, given what the address names. It fails if a script's interpreter cannot be fetched: opening
-/// something else would replace the address.
+/// The session at the start, given what the address names. It fails if a script's interpreter cannot be fetched.
 pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Result<Opened, Text> {
     let resumed = async |found: Found, original: Option<Box<Scenario>>, link: &str, asked, complaint| {
         if waits(&found.0, original.as_deref()) {
@@ -129,7 +160,7 @@ pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -
         }
         let mut session = start(found, is_live_link(link));
         original.map(Action::MadeFrom).into_iter().chain(task(link)).for_each(|action| session.apply(action));
-        Ok(Opened { session, asked, complaint })
+        Ok(Opened { complaint, ..Opened::new(session, asked) })
     };
     let mut complaint = None;
     match named {

@@ -53,6 +53,8 @@ super::words! {
     BOOK_HELP: "Protocol explanations, lesson plans and reference documentation";
     FETCHING: "Loading the rest of the page…";
     NO_INTERPRETER: "The JavaScript interpreter could not be fetched. Check your connection and try again.";
+    NO_EXERCISE: "This exercise needs the JavaScript interpreter, which could not be fetched. The sandbox is shown instead.";
+    FETCH_AGAIN: "Retry";
     NOT_FETCHED: "The rest of the page could not be fetched. Check your connection and try again.";
     SHARE: "Share";
     THEME_AUTO: "Theme: system";

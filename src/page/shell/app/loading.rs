@@ -6,7 +6,7 @@ use crate::host::asked::Asked;
 use crate::host::mode::Mode;
 use crate::platform::dom;
 use crate::platform::parts::{self, Missing, later};
-use crate::shell::opening::{self, Found, Opened};
+use crate::shell::opening::{self, Found, OpenError, Opened};
 use crate::words::NOT_FETCHED;
 use quorate::catalogue::{PROTOCOLS, separate, with_protocol_names};
 use quorate::model::Lang;
@@ -36,8 +36,8 @@ macro_rules! protocol_parts {
 with_protocol_names!(protocol_parts);
 
 /// Opens the run that the address names, or says why it cannot be shown.
-pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, String> {
-    let not_fetched = || NOT_FETCHED.get(lang).to_owned();
+pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, OpenError> {
+    let not_fetched = || OpenError::Download(NOT_FETCHED);
     if rest().is_none() {
         if let Some(found) = read_address(asked).await.map_err(|_| not_fetched())? {
             let mut opened = opening::without_original(found);

@@ -24,7 +24,7 @@ use crate::shell::files::open_files;
 use crate::shell::header::TOOLS;
 use crate::shell::keys::KeysHelp;
 use crate::shell::nav::{Nav, Sheet, code_switch};
-use crate::shell::opening::{self, Opened};
+use crate::shell::opening::{self, OpenError, Opened};
 use crate::shell::status::status;
 use crate::shell::tools::{Tools, simulates};
 use crate::stage::labs::Labs;
@@ -47,8 +47,8 @@ const KEEP_MS: f64 = 400.0;
 /// The same while the run is only playing, in ms.
 const KEEP_PLAYING_MS: f64 = 2_000.0;
 
-/// A session that is being opened, or the sentence that says why it cannot be.
-type Opening = Pin<Box<dyn Future<Output = Result<Opened, String>>>>;
+/// A session that is being opened, or why it cannot be.
+type Opening = Pin<Box<dyn Future<Output = Result<Opened, OpenError>>>>;
 
 /// The functions through which the rest of the page is called.
 pub(super) struct Rest {
@@ -111,15 +111,20 @@ later! {
 /// Opens the scenario that the address or an earlier visit names.
 async fn begin(root: Element) {
     let page = Page::default();
-    match opening::opening(from_address(&dom::fragment()), super::first_lang(page.asked())).await {
-        Ok(opened) => super::render(root, page, opened),
-        Err(why) => super::stop(&root, why),
-    }
+    let opened = opening::opening(from_address(&dom::fragment()), super::first_lang(page.asked())).await;
+    // Playing in the sandbox never replaces a stored exercise.
+    let opened = opened.unwrap_or_else(|_| Opened { stand_in: Some(offer_exercise), ..opening::sandbox() });
+    super::render(root, page, opened);
 }
 
-async fn named(lang: Lang) -> Result<Opened, String> {
+/// Offers to retry an exercise. The address or the storage still names it, so a reload opens it once the network is back.
+fn offer_exercise(host: &Host) {
+    script::offer_retry(host, words::NO_EXERCISE, Box::new(|_| dom::reload()));
+}
+
+async fn named(lang: Lang) -> Result<Opened, OpenError> {
     let found = from_address(&dom::fragment()).map_err(|refusal| refusal.sentence(lang))?;
-    Ok(opening::opening(Ok(found), lang).await.map_err(|why| why.get(lang))?)
+    opening::opening(Ok(found), lang).await.map_err(OpenError::Download)
 }
 
 fn update(app: &mut App, msg: Msg) {
@@ -338,7 +343,7 @@ fn on_wish(app: &mut App, wish: Wish) {
             app.searches.check(&file, None, None, None);
             app.shown = Some(Shown::Search(Kind::Check));
         }
-        Wish::Change | Wish::Frame | Wish::Toast(_) | Wish::Complaint(_) => {}
+        Wish::Change | Wish::Frame | Wish::Toast(_) | Wish::Complaint(..) => {}
     }
 }
 

@@ -21,6 +21,7 @@ struct Toast {
     about: Option<Rc<Scenario>>,
     /// The scenario as it was opened. No message outlasts it.
     opened: Rc<Scenario>,
+    retry: Option<Callback<()>>,
 }
 
 /// The messages on show.
@@ -39,19 +40,31 @@ impl Toasts {
 
     /// Shows a message for a few seconds.
     pub(super) fn notify(&mut self, host: &Host, text: AttrValue) {
-        let (id, on_close) = (self.add(host, text, None), self.on_close.clone());
+        let (id, on_close) = (self.add(host, text, None, None), self.on_close.clone());
         dom::after(STAYS_MS, move || on_close.emit(id));
     }
 
     /// Shows a message until it is closed or the scenario changes.
-    pub(super) fn complain(&mut self, host: &Host, text: AttrValue) {
-        self.add(host, text, Some(host.read(|session| Rc::clone(session.revision()))));
+    pub(super) fn complain(&mut self, host: &Host, text: AttrValue, retry: Option<Callback<()>>) {
+        self.add(host, text, Some(host.read(|session| Rc::clone(session.revision()))), retry);
     }
 
-    fn add(&mut self, host: &Host, text: AttrValue, about: Option<Rc<Scenario>>) -> u32 {
+    fn add(
+        &mut self,
+        host: &Host,
+        text: AttrValue,
+        about: Option<Rc<Scenario>>,
+        retry: Option<Callback<()>>,
+    ) -> u32 {
         let id = host.gesture();
         self.list.retain(|toast| toast.text != text);
-        self.list.push(Toast { id, text, about, opened: host.read(|session| Rc::clone(session.opened())) });
+        self.list.push(Toast {
+            id,
+            text,
+            about,
+            retry,
+            opened: host.read(|session| Rc::clone(session.opened())),
+        });
         id
     }
 
@@ -75,19 +88,26 @@ impl Toasts {
     }
 
     pub(super) fn view(&self, lang: Lang) -> Html {
-        let large = (self.large == Some(true)).then(|| (LARGE, words::LARGE_RUN.get(lang).into()));
-        let toast = |(id, text): (u32, AttrValue)| {
+        let large = (self.large == Some(true)).then(|| (LARGE, words::LARGE_RUN.get(lang).into(), None));
+        let toast = |(id, text, retry): (u32, AttrValue, Option<Callback<()>>)| {
+            let retry = retry.map(|retry| {
+                self.on_close.reform(move |_: MouseEvent| {
+                    retry.emit(());
+                    id
+                })
+            });
             let onclick = self.on_close.reform(move |_: MouseEvent| id);
             html! {
                 <p key={id} class="toast">
                     <span>{ text }</span>
+                    if let Some(onclick) = retry { <button class="btn retry" type="button" {onclick}>{ words::FETCH_AGAIN.get(lang) }</button> }
                     <button class="btn icon-only" type="button" aria-label={words::CLOSE.get(lang)} {onclick}>{ icon(Icon::Close) }</button>
                 </p>
             }
         };
         large
             .into_iter()
-            .chain(self.list.iter().map(|toast| (toast.id, toast.text.clone())))
+            .chain(self.list.iter().map(|toast| (toast.id, toast.text.clone(), toast.retry.clone())))
             .map(toast)
             .collect()
     }

@@ -7,8 +7,8 @@ use crate::host::Page;
 use crate::host::asked::{Controls, View, excerpt, query};
 use crate::host::mode::{Mode, field};
 use crate::platform::dom::{self, Listener};
-use crate::shell::app::{App, Begun, first_lang, loading};
-use crate::shell::opening::{self, Opened};
+use crate::shell::app::{App, Begun, first_lang, loading, stop};
+use crate::shell::opening::{self, OpenError, Opened};
 use crate::words::{self, say};
 use around::Refused;
 pub(crate) use around::{Around, open_whole};
@@ -122,13 +122,17 @@ pub(crate) async fn begin(root: Element, page: Page) {
     let get = |name: &str| query().and_then(|query| query.get(name)).unwrap_or_default();
     stand_on(&get("ground"));
     take_accent(&get("accent"));
-    let first = named(&page).await;
+    let first = match named(&page).await {
+        Ok(begun) => Ok(begun),
+        Err(OpenError::Invalid(why)) => Err(why),
+        Err(OpenError::Download(why)) => return stop(&root, why),
+    };
     root.set_inner_html("");
     yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { page, first }).render();
 }
 
 /// The run named by the address, or a sentence that says why it cannot be shown; never another run instead.
-async fn named(page: &Page) -> Result<Begun, String> {
+async fn named(page: &Page) -> Result<Begun, OpenError> {
     let lang = first_lang(page.asked());
     mistyped(lang).map_or(Ok(()), Err)?;
     let opened = loading::open(page.asked(), lang).await?;
@@ -171,7 +175,7 @@ fn Embedded(props: &EmbeddedProps) -> Html {
                 latest.set(latest.get() + 1);
                 let (key, latest, set, page) = (latest.get(), Rc::clone(&latest), set.clone(), page.clone());
                 spawn_local(async move {
-                    let begun = named(&page).await;
+                    let begun = named(&page).await.map_err(|why| why.sentence(first_lang(page.asked())));
                     // The address may have changed again while a part of the page was fetched.
                     if latest.get() == key {
                         set.set((key, begun));

@@ -160,8 +160,8 @@ test("a run that cannot be fetched whole says so, and refuses what is asked of i
     return [await error, asked, await refusal(run.play())];
   });
   for (const sentence of [said, asked, later]) expect(sentence).toContain("could not be fetched");
-  await expect(frameOf(page).getByRole("alert")).toContainText("could not be fetched");
-  await expect(frameOf(page).getByRole("button", { name: "Reload" })).toBeVisible();
+  await expect(run(page).getByRole("alert")).toContainText("could not be fetched");
+  await expect(run(page).getByRole("button", { name: "Retry" })).toBeVisible();
   // The browser itself notes what was not fetched.
   complaints.length = 0;
 });
@@ -291,7 +291,7 @@ test("who had no network tries again", { tag: "@full" }, async ({ page, article,
   await start(page);
   await expect(run(page).getByRole("alert")).toContainText("Network error");
   await page.unroute(isPage);
-  await start(page);
+  await run(page).getByRole("button", { name: "Retry" }).click();
   await traceOf(frameOf(page));
   await expect(run(page).getByRole("alert")).toHaveCount(0);
   complaints.length = 0;

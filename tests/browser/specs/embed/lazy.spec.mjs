@@ -107,3 +107,31 @@ test("a block passes its attributes on, and a file gives its title", FULL, async
   const attributes = await run(page, 1).evaluate((run) => Object.fromEntries([...run.attributes].map(({ name, value }) => [name, value])));
   expect(attributes).toEqual({ vary: "weights[0]=1,2", label: "A & B" });
 });
+
+test("`autoplay` reaches the frame from an element or a block", async ({ page, article }) => {
+  await page.route(/\?embed/, () => {});
+  await article("");
+  const element = (attributes) => `<quorate-run load="now" ${attributes}>${SCRIPT}</quorate-run>`;
+  for (const [html, expected] of [
+    [element("vary=none autoplay"), "1"],
+    [`<pre class="quorate" data-vary="none" data-autoplay>raft/in-both</pre>`, "1"],
+    [element("vary=none autoplay=false"), "false"],
+    [element("vary=none"), null],
+  ]) {
+    await page.evaluate((html) => (document.body.innerHTML = html), html);
+    expect(new URL(await run(page).locator("iframe").getAttribute("src")).searchParams.get("autoplay"), html).toBe(expected);
+  }
+});
+
+test("a figure with `autoplay` does not play again when it wakes", FULL, async ({ page, article }) => {
+  await article(figure().replace("vary=", "autoplay vary=") + GAP);
+  await expect(run(page)).toHaveJSProperty("paused", false);
+  const { at } = await run(page).evaluate((run) => run.pause());
+  await page.locator("#end").click();
+  await expect(snapshot(page)).toHaveCount(1);
+  await scrollTo(run(page));
+  await expect(snapshot(page)).toHaveCount(0);
+  await page.waitForTimeout(1_000);
+  await expect(run(page)).toHaveJSProperty("paused", true);
+  await expect(run(page)).toHaveJSProperty("currentTime", at / 1000);
+});

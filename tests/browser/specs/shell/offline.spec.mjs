@@ -1,77 +1,14 @@
 // The page without a network: as one file from a disk, and where it was visited before.
 
-import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { keepOffline } from "../../../../xtask/publish.mjs";
-import { expect, test as base } from "../../support/page.mjs";
-import { DIST, SUB_PATH, serve } from "../../support/server.mjs";
+import { expect } from "../../support/page.mjs";
+import { DIST } from "../../support/server.mjs";
+import { test } from "../../support/site.mjs";
 import { gallery, node, open, stage, tool, traceOf } from "../../support/steps.mjs";
 
+const EXERCISE = "#scenario=script/reads-solved";
 const STORY = "#scenario=raft/in-both";
-
-const test = base.extend({
-  /** A site of its own, whose page can be replaced by its next version. */
-  site: async ({}, use) => {
-    const folder = mkdtempSync(join(tmpdir(), "quorate-site-"));
-    const [now, live] = [join(folder, "now"), join(folder, "live")];
-    cpSync(DIST, now, { recursive: true });
-    symlinkSync(now, live, "junction");
-    const server = serve(0, new Map(), live);
-    asPublicHost(server);
-    await new Promise((done) => server.once("listening", done));
-    const update = () => {
-      const next = join(folder, "next");
-      cpSync(now, next, { recursive: true });
-      changed(next);
-      unlinkSync(live);
-      symlinkSync(next, live, "junction");
-    };
-    await use({ address: `http://127.0.0.1:${server.address().port}${SUB_PATH}`, update, hold: (name) => hold(server, name) });
-    server.close();
-    rmSync(folder, { recursive: true });
-  },
-});
-
-/** Makes a server behave like public hosts: browsers may cache a page for ten minutes, and index.html redirects to its folder. */
-function asPublicHost(server) {
-  const [answer] = server.listeners("request");
-  server.removeAllListeners("request").on("request", (request, response) => {
-    if (request.url === `${SUB_PATH}index.html`) return void response.writeHead(302, { location: SUB_PATH }).end();
-    if (request.url === SUB_PATH) {
-      const writeHead = response.writeHead.bind(response);
-      response.writeHead = (status, headers) => writeHead(status, { ...headers, "cache-control": "max-age=600" });
-    }
-    answer(request, response);
-  });
-}
-
-/** Holds back the requests for a file until the returned function is called. */
-function hold(server, name) {
-  const [answer] = server.listeners("request");
-  let release;
-  const released = new Promise((done) => (release = done));
-  server.removeAllListeners("request").on("request", async (request, response) => {
-    if (request.url === SUB_PATH + name) await released;
-    answer(request, response);
-  });
-  return release;
-}
-
-/** Makes another version of a page: whatever is named after its contents has another name, and the title says so. */
-function changed(dist) {
-  const names = (text) => text.replace(/(split-|quorate-page-)([0-9a-f]+)/g, (_, before, hash) => before + [...hash].reverse().join(""));
-  for (const folder of [dist, join(dist, "snippets")]) {
-    for (const name of readdirSync(folder)) renameSync(join(folder, name), join(folder, names(name)));
-  }
-  // The wasm names its scripts as well.
-  for (const name of readdirSync(dist).filter((name) => /^(index|quorate-page-)/.test(name))) {
-    const text = names(readFileSync(join(dist, name), "latin1"));
-    writeFileSync(join(dist, name), text.replace(`<html lang="en">`, `<html lang="en" data-version="next">`), "latin1");
-  }
-  keepOffline(dist);
-}
 
 /** Has a worker visit every state of two-phase commit. */
 async function explore(page) {
@@ -184,4 +121,54 @@ test("after an update, the page in the HTTP cache is not used, as its files are 
     await keeps(page, 1);
     await expect(node(page, "S1")).toBeVisible();
   }
+});
+
+const retry = (page) => page.getByRole("button", { name: "Retry" });
+
+test("an exercise that is first opened offline leaves the page usable, and opens on a retry", { tag: "@full" }, async ({ visitor, site, complaints }) => {
+  const page = await visitor({ serviceWorkers: "allow" });
+  await open(page, site.address + STORY);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  await page.goto("about:blank");
+  await page.context().setOffline(true);
+  await page.goto(site.address + EXERCISE);
+  await expect(node(page, "S1")).toBeVisible();
+  await retry(page).click();
+  await expect(page.getByRole("alert")).toContainText("This exercise needs the JavaScript interpreter");
+  expect(page.url()).toBe(site.address + EXERCISE);
+  await page.context().setOffline(false);
+  await retry(page).click();
+  await expect(page.locator(".cm-content")).toBeVisible();
+  expect(complaints.splice(0).join()).toContain("script/interpreter-");
+});
+
+test("an exercise that could not be fetched stays in the history, and each download can be retried", async ({ page, complaints }) => {
+  for (const bundle of [/script\/interpreter-/, /script\/editor-/]) await page.route(bundle, (route) => route.abort());
+  await page.goto(`./${EXERCISE}`);
+  await node(page, "S1").press("Enter");
+  await page.getByRole("button", { name: /^Crash/ }).first().click();
+  await expect(page).toHaveURL(/live=1/);
+  await page.goBack();
+  await expect(page.getByRole("alert")).toContainText("interpreter could not be fetched");
+  await page.unroute(/script\/interpreter-/);
+  await retry(page).click();
+  await expect(page.getByText("The editor could not be fetched")).toBeVisible();
+  await page.unrouteAll();
+  await retry(page).click();
+  await expect(page.locator(".cm-content")).toBeVisible();
+  complaints.length = 0;
+});
+
+test("stored code survives a visit without the interpreter", { tag: "@full" }, async ({ page, complaints }) => {
+  await open(page, `./${EXERCISE}`);
+  await page.locator(".cm-content").fill("// mine");
+  await expect(page).not.toHaveURL(/#scenario=/);
+  await page.goto("about:blank");
+  await page.route(/script\/interpreter-/, (route) => route.abort());
+  await page.goto("./");
+  await expect(node(page, "S1")).toBeVisible();
+  await page.unrouteAll();
+  await retry(page).click();
+  await expect(page.locator(".cm-content")).toContainText("// mine");
+  complaints.length = 0;
 });
