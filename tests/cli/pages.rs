@@ -258,6 +258,23 @@ fn a_live_run_may_open_after_its_duration_and_needs_no_scenario() {
 }
 
 #[test]
+fn autoplay_is_a_flag_of_figures() {
+    let block = |attributes: &str| format!("```quorate {attributes}\nraft/first-election\n```");
+    for attributes in
+        ["vary=none autoplay", "vary=none,autoplay", "vary=none autoplay=autoplay", "autoplay=false"]
+    {
+        fine("autoplay.md", &block(attributes));
+    }
+    for (attributes, why) in [
+        ("vary=none autoplay=no", "`autoplay` must be one of true, false"),
+        ("autoplay", "`autoplay` applies only to figures."),
+    ] {
+        let error = refused("autoplay.md", &block(attributes));
+        assert!(error.contains(why), "{attributes}: {error}");
+    }
+}
+
+#[test]
 fn what_is_wrong_is_told_with_its_line_and_column() {
     for (page, told) in [
         (
@@ -439,4 +456,21 @@ fn a_figure_is_checked_in_every_format() {
             assert!(error.contains(&format!("{name}:{line}:")) && error.contains(cause), "{error}");
         }
     }
+}
+
+#[test]
+fn the_claim_of_a_caption_is_checked_at_every_value_of_its_range() {
+    let page = |values: &str| {
+        format!(
+            r#"```quorate vary="thresholds=3..5"
+{{"version": 1, "protocol": "raft", "duration": 900, "faults": [{{"crash": "S5", "from": 0}}],
+ "captions": [{{"values": "{values}", "claims": [{{"role": "leader"}}]}}]}}
+```
+"#
+        )
+    };
+    assert_eq!(fine("captions.md", &page("3..4")), ["ok captions.md:1: 1 claim"]);
+    let (code, lines, _) = verified(&site("false-caption", &[("a.md", &page("3..5"))]), "a.md");
+    assert_eq!((code, lines.len()), (1, 1), "{lines:?}");
+    assert!(lines[0].starts_with("broken a.md:3:") && lines[0].contains("`thresholds=5`"), "{lines:?}");
 }

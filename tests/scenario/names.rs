@@ -172,6 +172,7 @@ fn a_run_that_differs_from_its_document_gets_a_warning() {
         (json!({"names": ["a", "b", "c"]}), "also includes S4 and S5"),
         (json!({"sites": {"east": ["S1", "S2", "S3"]}}), "leaves out S4 and S5"),
         (json!({"nodes": 3, "names": ["a", "b", "c"], "title": "Amazon S3"}), "`words.keep`"),
+        (json!({"nodes": 3, "names": ["a", "b", "c"], "captions": [{"say": "Amazon S3"}]}), "`captions[0]`"),
         (json!({"clients": [{"values": ["tea"]}]}), "`limit` to 1"),
         (json!({"clients": [{"values": ["tea", "rice"], "limit": 1}]}), "before it writes “rice”"),
         (json!({"by_hand": [{"propose": "S1", "write": {"value": "tea"}, "at": 1}]}), "default client"),
@@ -189,4 +190,15 @@ fn the_gallery_has_no_warnings_even_after_a_node_is_renamed() {
     let renamed =
         find("raft/leader-crash").expect("a story").with_name(NodeId(0), "fra").expect("a free name");
     assert_eq!(from_json(&to_json(&renamed)).expect("a scenario").warnings(), []);
+}
+
+#[test]
+fn only_the_authors_own_names_get_a_warning() {
+    let mut document = json!({"version": 1, "protocol": "kafka", "nodes": 4, "title": "S4 elects S2"});
+    let scenario = from_json(&document.to_string()).expect("a scenario");
+    assert_eq!(scenario.names(Lang::En).of(NodeId(3)), "Controller");
+    assert_eq!(scenario.warnings(), []);
+    document["names"] = json!(["", "Bank", ""]);
+    let warnings = from_json(&document.to_string()).expect("a scenario").warnings();
+    assert!(warnings.len() == 1 && warnings[0].en.contains("is shown as “Bank”"), "{warnings:?}");
 }

@@ -49,7 +49,10 @@ impl Scenario {
 
     fn unnamed_nodes(&self) -> Option<Words> {
         let (named, count) = (self.names.len(), self.weights.len());
-        let rest = self.listed(&|node| named > 0 && node.index() >= named && self.cluster.is_none())?;
+        // Nodes such as Kafka's controller have a name already.
+        let names = self.names(Lang::En);
+        let lacks_name = named > 0 && self.nodes().skip(named).any(|node| names.of(node) == node.to_string());
+        let rest = self.listed(&|node| lacks_name && node.index() >= named && self.cluster.is_none())?;
         Some(words!(
             "`names` covers {named} of the {count} nodes, so the run also includes {rest}. Set the \
              cluster size with `nodes` or `weights`, or give every node a name (an empty string keeps \
@@ -135,10 +138,15 @@ impl Scenario {
             texts.extend(self.staging(index).map(|staging| &staging.why));
             all.push((format!("story[{index}]"), texts));
         }
+        for (index, caption) in self.captions.iter().enumerate() {
+            let texts = caption.say.iter().chain([&caption.label, &caption.name]);
+            all.push((format!("captions[{index}]"), texts.collect()));
+        }
         all
     }
 
-    /// Adds a warning for each id that is replaced in the author's texts. The gallery's texts use ids on purpose.
+    /// Adds a warning for each id in the author's texts that one of their `names` replaces. The gallery's texts use ids on
+    /// purpose, and so does an author who keeps the protocol's default names.
     fn rewritten_sentences(&self, warnings: &mut Vec<Words>) {
         let is_built_in = |text: &str| {
             let literal = serde_json::Value::from(text).to_string();
@@ -153,7 +161,10 @@ impl Scenario {
                     while let Some((range, name)) = names.next_replacement(text, done, true) {
                         done = range.end;
                         let id = &text[range];
-                        if reported.contains(&id) || is_built_in(text) && is_built_in(texts[0].get(lang)) {
+                        if !self.names.contains(&name)
+                            || reported.contains(&id)
+                            || is_built_in(text) && is_built_in(texts[0].get(lang))
+                        {
                             continue;
                         }
                         reported.push(id);

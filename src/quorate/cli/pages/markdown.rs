@@ -128,7 +128,7 @@ fn words(info: &str) -> Vec<&str> {
             // mdBook separates attributes with commas, so a list ends before the next name.
             let items = bare.split(',').enumerate();
             let items = items.take_while(|(index, item)| {
-                *index == 0 || is_list && !item.is_empty() && !item.contains('=')
+                *index == 0 || is_list && !item.is_empty() && !item.contains('=') && !is_flag(item)
             });
             end += quoted.map_or_else(|| items.map(|(_, item)| item.len() + 1).sum(), |length| length + 1);
         }
@@ -136,6 +136,11 @@ fn words(info: &str) -> Vec<&str> {
         rest = rest[end..].trim_start_matches(is_separator);
     }
     words
+}
+
+/// Whether a word is an attribute that needs no value.
+fn is_flag(word: &str) -> bool {
+    matches!(word.trim_start_matches("data-"), "live" | "autoplay")
 }
 
 fn unquoted(value: &str) -> &str {
@@ -166,9 +171,7 @@ impl Block {
             words.next() == Some(LANGUAGE)
         };
         let attribute = |word: &str| {
-            let (name, value) = word
-                .split_once('=')
-                .or_else(|| matches!(word, "live" | "data-live").then_some((word, "")))?;
+            let (name, value) = word.split_once('=').or_else(|| is_flag(word).then_some((word, "")))?;
             let name = name.strip_prefix("data-").unwrap_or(name);
             Some(Attribute { name: name.to_owned(), value: unquoted(value).to_owned(), place })
         };

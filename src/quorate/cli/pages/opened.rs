@@ -25,10 +25,13 @@ const CHOICES: [(&str, &[&str]); 5] = [
 /// The scenario of a live run that names none.
 const DEFAULT_SANDBOX: &str = "raft/sandbox";
 
+/// The boolean attribute with this name, unless it is absent or turned off.
+fn flag<'a>(attributes: &'a [Attribute], name: &str) -> Option<&'a Attribute> {
+    attributes.iter().find(|flag| flag.name == name && !matches!(flag.value.as_str(), "0" | "false"))
+}
+
 fn is_live(attributes: &[Attribute]) -> bool {
-    attributes
-        .iter()
-        .any(|Attribute { name, value, .. }| name == "live" && !matches!(value.as_str(), "0" | "false"))
+    flag(attributes, "live").is_some()
 }
 
 /// An error in a run, with its position in the page.
@@ -148,6 +151,10 @@ pub(crate) fn figure(
     lang: Lang,
 ) -> Option<Result<Figure, Wrong>> {
     let get = |name: &str| attributes.iter().find(|attribute| attribute.name == name);
+    if let (Some(autoplay), None) = (flag(attributes, "autoplay"), get("vary")) {
+        let why = said!(lang, "`autoplay` applies only to figures. Add `vary`, or remove `autoplay`.");
+        return Some(Err(Wrong { place: autoplay.place, why }));
+    }
     let (vary, open) = (get("vary")?, get("open").or_else(|| get("view")));
     if is_live(attributes) {
         let why = said!(lang, "`live` does not apply to figures. Remove either `live` or `vary`.");
@@ -170,7 +177,9 @@ pub(crate) fn refused<'a>(attributes: &'a [Attribute], scenario: &Scenario) -> V
         let end = if is_live(attributes) { DURATION_MAX } else { scenario.duration }.as_ms();
         match name.as_str() {
             // Some generators write a boolean attribute as `live="live"`.
-            "live" if !["", "live", "1", "true", "0", "false"].contains(&value.as_str()) => {
+            "live" | "autoplay"
+                if !["", name.as_str(), "1", "true", "0", "false"].contains(&value.as_str()) =>
+            {
                 Some(one_of(&["true", "false"]))
             }
             "at" | "since" if value.is_empty() => None,
