@@ -1,11 +1,13 @@
 """Finds and runs the command `quorate`."""
 
 import os
+import re
 import shutil
 import subprocess
 import sysconfig
 from collections import deque
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from functools import cache
 from importlib import metadata
 from pathlib import Path
@@ -16,6 +18,20 @@ CAUSE_LINES = 20
 
 class QuorateError(Exception):
     """A run is invalid or stale, or the command failed. The message has a line for each problem."""
+
+
+@dataclass(frozen=True)
+class Diagnostic:
+    """What `quorate verify` says about a valid run."""
+
+    #: Such as `guide.md:12`.
+    place: str
+    text: str
+    #: A warning is about a likely mistake. Anything else is a note, such as a violation that the run is meant to show.
+    is_warning: bool
+
+    def __str__(self) -> str:
+        return f"{self.place}: {self.text}"
 
 
 @cache
@@ -33,8 +49,19 @@ def executable() -> str:
     return str(Path(found).resolve())
 
 
-def quorate(*arguments: str | Path, stdin: str = "", cwd: Path | None = None) -> str:
+def quorate(*arguments: str | Path, stdin: str = "") -> str:
     """Runs the command and returns its standard output. Raises `QuorateError` if it fails."""
+    return _run(*arguments, stdin=stdin).stdout
+
+
+def verify(page: str, cwd: Path | None = None) -> list[Diagnostic]:
+    """Checks the runs of a page. Raises `QuorateError` if one is invalid or stale."""
+    pattern = rf"(?m)^quorate: (warning: )?(?:({re.escape(page)}(?::\d+)*): )?(.*)"
+    found = re.findall(pattern, _run("verify", page, cwd=cwd).stderr)
+    return [Diagnostic(place or page, text, bool(warning)) for warning, place, text in found]
+
+
+def _run(*arguments: str | Path, stdin: str = "", cwd: Path | None = None) -> subprocess.CompletedProcess[str]:
     done = subprocess.run(
         [executable(), *arguments], input=stdin, cwd=cwd, capture_output=True, encoding="utf-8", errors="replace"
     )
@@ -43,7 +70,7 @@ def quorate(*arguments: str | Path, stdin: str = "", cwd: Path | None = None) ->
         broken = [line for line in done.stdout.splitlines() if line.startswith("broken ")]
         problems = "\n".join(broken + done.stderr.splitlines())
         raise QuorateError(problems or f"`quorate {arguments[0]}` failed with exit code {done.returncode}.")
-    return done.stdout
+    return done
 
 
 def start(*arguments: str | Path, stdout: int, stderr: int) -> subprocess.Popen[str]:

@@ -13,7 +13,7 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.pages import Page
 from mkdocs.utils import get_relative_url
 
-from .command import QuorateError, quorate, write_page
+from .command import Diagnostic, QuorateError, verify, write_page
 from .fences import Fences
 from .page import Element, elements, place, rewrite, store
 from .run import image
@@ -21,6 +21,7 @@ from .run import image
 #: The folders of the built site for Quorate's page, and for the posters.
 PAGE = "assets/quorate"
 POSTERS = "assets/quorate-runs"
+SCRIPT = f"{PAGE}/embed.js"
 UNPUBLISHED = (InclusionLevel.EXCLUDED, InclusionLevel.DRAFT)
 
 logger = logging.getLogger("mkdocs.plugins.quorate")
@@ -32,16 +33,17 @@ class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
     def on_config(self, config: MkDocsConfig) -> None:
         self._problems: list[str] = []
         config["markdown_extensions"].append(Fences())
-        config.extra_javascript.append(f"{PAGE}/embed.js")
+        config.extra_javascript.append(SCRIPT)
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
         if not elements(html):
             return html
         try:
             # The source gives exact lines. What it includes from other files is checked run by run.
-            if page.file.abs_src_path:
-                quorate("verify", page.file.abs_src_path)
-            return rewrite(html, lambda element: _start_tag(element, page, config, files))
+            reported = verify(page.file.abs_src_path) if page.file.abs_src_path else []
+            for diagnostic in reported:
+                _log(diagnostic)
+            return rewrite(html, lambda element: _start_tag(element, page, config, files, reported))
         except QuorateError as error:
             self._problems.append(str(error))
             return html
@@ -51,6 +53,15 @@ class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         if self._problems:
             raise PluginError("\n".join(self._problems))
 
+    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
+        """Loads embed.js before the first paint, so that runs do not move the text when they take their size.
+
+        The copy at the end of every page remains for themes that navigate without reloading.
+        """
+        if "<quorate-run" not in output:
+            return output
+        return output.replace("</head>", f'<script src="{get_relative_url(SCRIPT, page.url)}"></script></head>', 1)
+
     def on_post_build(self, *, config: MkDocsConfig) -> None:
         try:
             write_page(Path(config.site_dir, PAGE), logger.info)
@@ -58,7 +69,11 @@ class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
             raise PluginError(str(error)) from None
 
 
-def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files) -> str:
+def _log(diagnostic: Diagnostic) -> None:
+    logger.log(logging.WARNING if diagnostic.is_warning else logging.INFO, "%s", diagnostic)
+
+
+def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files, reported: list[Diagnostic]) -> str:
     """Checks a run. Returns its start tag, with `src` as the built page needs it, followed by its poster."""
     run, document = element.run, None
     if run.is_remote:
@@ -69,7 +84,9 @@ def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files)
         if file is None or file.abs_src_path is None:
             raise QuorateError(f"{where}: {run.path} will not be published because it is excluded or outside docs_dir.")
         run, document = run.with_src(file.url_relative_to(page.file)), Path(file.abs_src_path)
-    run.verify(where, document)
+    for diagnostic in run.verify(where, document):
+        if not any(earlier.text.endswith(diagnostic.text) for earlier in reported):
+            _log(diagnostic)
     if element.has_poster:
         return run.start_tag()
     lang = str(config.theme.get("language") or config.theme.locale)

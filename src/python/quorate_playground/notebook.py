@@ -6,6 +6,7 @@ import os
 import re
 import subprocess
 import sys
+import warnings
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from html import escape
@@ -13,7 +14,7 @@ from pathlib import Path
 from urllib.parse import quote, urlencode
 
 from .command import QuorateError, pass_on, start
-from .run import OPTIONS, Run
+from .run import FLAGS, OPTIONS, Run
 
 RUN_HEIGHT_PX = 560
 FIGURE_HEIGHT_PX = 400
@@ -92,30 +93,36 @@ def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str
 
     `scenario` is a gallery name, a scenario (a mapping or a JSON string), or the path of a `.json` file.
     `options` are attributes of `<quorate-run>`: `vary`, `label`, `at`, `open`, `since`, `hide`, `controls`,
-    `edits`, `theme`, `lang` and `live`. With `live=True`, the cluster keeps running.
+    `edits`, `theme`, `lang`, `autoplay` and `live`. With `live=True`, the cluster keeps running.
 
         show({"version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1]}, open="split")
 
     Raises `QuorateError` if the scenario or an option is invalid, a claim fails, or the story does not match the run.
+    A likely mistake in a valid scenario gives a `UserWarning`.
     The browser must run on the same computer as the kernel.
     """
     known = [name for name in OPTIONS if name != "load"]
     if unknown := options.keys() - known:
         raise TypeError(f"show() has no option {min(unknown)!r}. Valid options: {', '.join(known)}")
     attributes = {name: json.dumps(value) if isinstance(value, bool) else str(value) for name, value in options.items()}
+    source = ""
     if isinstance(scenario, Mapping):
         run = Run.of(json.dumps(dict(scenario)), attributes)
     elif isinstance(scenario, os.PathLike) or scenario.endswith(".json"):
-        run = Run(attributes).with_document(Path(scenario))
+        run, source = Run(attributes).with_document(Path(scenario)), f"{Path(scenario)}: "
     else:
         run = Run.of(scenario, attributes)
-    run.verify("show()")
+    for diagnostic in run.verify("show()"):
+        if diagnostic.is_warning:
+            warnings.warn(source + diagnostic.text, stacklevel=2)
     height = FIGURE_HEIGHT_PX if "vary" in options else RUN_HEIGHT_PX
     return Display(f"{_server.address()}/{_query_and_fragment(run)}", run.poster("en"), height)
 
 
 def _query_and_fragment(run: Run) -> str:
-    query = {name: value for name, value in run.attributes.items() if name not in ("at", "live", "open", "scenario")}
+    query = {name: value for name, value in run.attributes.items() if name not in ("at", "open", "scenario", *FLAGS)}
+    if run.has_flag("autoplay"):
+        query["autoplay"] = "1"
     # A frame cannot see the colours of its host.
     if query.get("theme") == "host":
         del query["theme"]

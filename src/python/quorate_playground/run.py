@@ -9,16 +9,20 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 from xml.etree import ElementTree
 
-from .command import QuorateError, quorate
+from .command import Diagnostic, QuorateError, quorate, verify
 
-#: The attributes of `<quorate-run>` that say how a run is shown.
-OPTIONS = ("at", "controls", "edits", "hide", "label", "lang", "live", "load", "open", "since", "theme", "vary")
+#: The attributes of `<quorate-run>` that need no value.
+FLAGS = ("autoplay", "live")
+#: The attributes that say how a run is shown.
+OPTIONS = ("at", "controls", "edits", "hide", "label", "lang", "load", "open", "since", "theme", "vary", *FLAGS)
+#: A flag after a fence, without a value.
+BARE_FLAG = re.compile(r"(?<![^\s,{])(?:data-)?(?:" + "|".join(FLAGS) + r")(?![^\s,}])")
 #: An attribute after a fence. A bare value may be a list, which ends before the next name.
 OPTION = re.compile(
-    r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,(?!live(?![\w-]))[^\s,{}=]+(?![^\s,{}]))*))"""
+    r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,(?!"""
+    + BARE_FLAG.pattern
+    + r")[^\s,{}=]+(?![^\s,{}]))*))"
 )
-#: The attribute `live` after a fence, without a value.
-BARE_LIVE = re.compile(r"(?<![^\s,{])(?:data-)?live(?![^\s,}])")
 #: The scenario of a live run that names none.
 DEFAULT_SANDBOX = "raft/sandbox"
 #: The duration of a scenario that states none.
@@ -35,7 +39,7 @@ POSTER_ARGUMENTS = {
 
 def fence_options(info: str) -> dict[str, str]:
     """The attributes in the text after a fence, such as `quorate vary="nodes=1..7" open=quorums`."""
-    flags = {"live": ""} if BARE_LIVE.search(OPTION.sub("", info)) else {}
+    flags = {flag.removeprefix("data-"): "" for flag in BARE_FLAG.findall(OPTION.sub("", info))}
     return flags | {name: "".join(values) for name, *values in OPTION.findall(info) if name in OPTIONS}
 
 
@@ -64,7 +68,11 @@ class Run:
     @property
     def is_live(self) -> bool:
         """Whether the run continues past its duration."""
-        return self.attributes.get("live") not in (None, "0", "false")
+        return self.has_flag("live")
+
+    def has_flag(self, name: str) -> bool:
+        """Whether one of the `FLAGS` is present and not turned off."""
+        return self.attributes.get(name) not in (None, "0", "false")
 
     @property
     def is_remote(self) -> bool:
@@ -101,13 +109,13 @@ class Run:
         script = f'<script type="application/json">{text}</script>' if text else ""
         return f"<div>{self.start_tag()}{script}</quorate-run></div>"
 
-    def verify(self, place: str, file: Path | None = None) -> None:
+    def verify(self, place: str, file: Path | None = None) -> list[Diagnostic]:
         """Checks the scenario, story, claims and attributes. `file` is the document that `src` names.
 
-        Raises `QuorateError`, with `place` (such as `guide.rst:12`) in each line.
+        Returns warnings and notes, or raises `QuorateError`, with `place` (such as `guide.rst:12`) in each line.
         """
         if self.is_remote:
-            return
+            return []
         try:
             run = self.with_document(file) if file else self
         except QuorateError as error:
@@ -118,9 +126,10 @@ class Run:
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "run.html").write_text(run.html(), encoding="utf-8")
             try:
-                quorate("verify", "run.html", cwd=Path(folder))
+                found = verify("run.html", cwd=Path(folder))
             except QuorateError as error:
                 raise QuorateError(re.sub(r"run\.html(:\d+)*", lambda _: name, str(error))) from None
+        return [replace(diagnostic, place=name) for diagnostic in found]
 
     def poster(self, lang: str) -> str:
         """Draws the written scenario as SVG. `lang` is the language of the page, such as `zh_CN`."""
@@ -161,4 +170,7 @@ def image(svg: str, address: str) -> str:
     """The `<img>` for a poster at `address`, with the poster's own description for screen readers."""
     root = ElementTree.fromstring(svg)
     alt = ". ".join(filter(None, (root.findtext("{*}title"), root.findtext("{*}desc"))))
-    return f'<img src="{escape(address)}" alt="{escape(alt)}" width="{POSTER_WIDTH_PX}">'
+    # The height reserves the poster's room before it has loaded.
+    height = round(POSTER_WIDTH_PX * float(root.attrib["height"]) / float(root.attrib["width"]))
+    size = f'width="{POSTER_WIDTH_PX}" height="{height}" style="height: auto"'
+    return f'<img src="{escape(address)}" alt="{escape(alt)}" {size}>'

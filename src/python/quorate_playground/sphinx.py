@@ -24,7 +24,7 @@ from sphinx.util.typing import ExtensionMetadata
 
 from .command import QuorateError, write_page
 from .page import Element, place, rewrite, store
-from .run import OPTIONS, Run, fence_options, image
+from .run import FLAGS, OPTIONS, Run, fence_options, image
 
 #: The folders of the built site for Quorate's page, and for posters and documents.
 PAGE = "_static/quorate"
@@ -48,7 +48,8 @@ class QuorateDirective(SphinxDirective):
     optional_arguments = 1
     final_argument_whitespace = True
     has_content = True
-    option_spec = dict.fromkeys((*OPTIONS, "src"), directives.unchanged_required) | {"live": directives.unchanged}
+    option_spec = dict.fromkeys((*OPTIONS, "src"), directives.unchanged_required)
+    option_spec |= dict.fromkeys(FLAGS, directives.unchanged)
 
     def run(self) -> list[nodes.Node]:
         # Without a blank line before it, docutils takes a document for the argument.
@@ -144,7 +145,11 @@ def _verify_runs(app: Sphinx, env: BuildEnvironment) -> None:
     for _, runs in sorted(_noted(env).items()):
         for noted in runs:
             try:
-                noted.run.verify(noted.place, _document(app, noted.run))
+                for diagnostic in noted.run.verify(noted.place, _document(app, noted.run)):
+                    if diagnostic.is_warning:
+                        logger.warning("%s", diagnostic.text, location=diagnostic.place, type="quorate")
+                    else:
+                        logger.info("%s", diagnostic)
             except QuorateError as error:
                 _fail(app, error)
 

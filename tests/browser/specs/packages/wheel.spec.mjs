@@ -130,12 +130,68 @@ for (const [theme, { settings, path }] of Object.entries(THEMES)) {
 for (const [tool, make, file] of [["MkDocs", mkdocs, "docs/index.md"], ["Sphinx", sphinx, "guide/myst.md"]]) {
   test(`${tool} reads a figure's attributes from its fence, and fails on a wrong field`, TAGS, () => {
     const site = make();
-    site.append(file, '\n```quorate label="Votes, at=S1" vary="weights[0]=1,2"\nraft/first-election\n```\n');
+    site.append(file, '\n```quorate label="Votes, at=S1" autoplay vary="weights[0]=1,2"\nraft/first-election\n```\n');
     expect(site.build()).toMatchObject({ status: 0 });
+    const built = file.replace("docs/", "").replace(".md", ".html");
+    expect(readFileSync(join(site.out, SUB_PATH, built), "utf8")).toMatch(/<quorate-run[^>]* autoplay=""/);
     site.edit(file, "weights[0]", "wieghts[0]");
     expectFailure(site.build(), /\.md:\d+.*wieghts/);
   });
 }
+
+/** A valid scenario that gets a warning, and a run whose violation only gets a note. */
+const DOUBTFUL = '{"version": 1, "protocol": "raft", "names": ["a"]}';
+const VIOLATING = "raft/two-leaders";
+const fence = (scenario, attributes = "") => `\n\`\`\`quorate ${attributes}\n${scenario}\n\`\`\`\n`;
+
+for (const [tool, make, file, strict, lenient, warning] of [
+  ["MkDocs", mkdocs, "docs/index.md", "--strict", "--no-strict", /WARNING .*index\.md:8: `names` covers/],
+  ["Sphinx", sphinx, "guide/myst.md", "--fail-on-warning", "--quiet", /myst\.md:18: WARNING: `names` covers/],
+]) {
+  test(`${tool} passes on a warning once, and only a strict build fails`, TAGS, () => {
+    const site = make();
+    site.append(file, fence(VIOLATING));
+    expect(site.build(strict)).toMatchObject({ status: 0 });
+    site.append(file, fence(DOUBTFUL));
+    const { status, output } = site.build(lenient);
+    expect([status, output.match(/`names` covers/g).length]).toEqual([0, 1]);
+    expectFailure(site.build(strict), warning);
+  });
+}
+
+test("`show` warns at its caller's line, and passes `autoplay` on", TAGS, () => {
+  const code = `from quorate_playground import show\nprint(show(${DOUBTFUL}, vary="none", autoplay=True).address)`;
+  const { status, output } = python(["-c", code]);
+  expect(output).toContain("<string>:2: UserWarning: `names` covers");
+  expect(output).toContain("&autoplay=1#");
+  expect(status).toBe(0);
+});
+
+test("runs do not move the text of MkDocs Material on a phone", TAGS, async ({ page, baseURL }) => {
+  const site = mkdocs();
+  site.append("mkdocs.yml", THEMES.Material.settings);
+  site.append("docs/index.md", ["vary=none", ""].map((attributes) => `${fence("raft/first-election", attributes)}\nText.\n`).join(""));
+  expect(site.build()).toMatchObject({ status: 0 });
+  const host = await serveHost(site.out, baseURL);
+  try {
+    // The theme's script holds up the parser, and the posters have not arrived.
+    let release;
+    const released = new Promise((done) => (release = done));
+    await page.route(/bundle\.|\.svg$/, (route) => released.then(() => route.continue()));
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.goto(host.address + SUB_PATH, { waitUntil: "commit" });
+    const texts = page.getByText("Text.", { exact: true });
+    await expect(texts).toHaveCount(2);
+    const tops = () => texts.evaluateAll((all) => all.map((text) => text.offsetTop));
+    const before = await tops();
+    release();
+    await page.waitForLoadState();
+    await page.locator("quorate-run").first().evaluate((run) => run.pause());
+    expect(await tops()).toEqual(before);
+  } finally {
+    host.close();
+  }
+});
 
 test("MkDocs fails on a stale story, also in an included file", TAGS, () => {
   const site = mkdocs();
