@@ -98,10 +98,56 @@ fn colours_are_those_of_the_page() {
     let page = include_str!("../../www/base.css");
     let (light, dark) = ("#fbfaf7", "#14171a");
     assert!(page.contains(&format!("--paper: light-dark({light}, {dark})")));
-    let has = |theme: &str| [light, dark].map(|colour| rules(theme).contains(colour));
+    let has = |theme: &str| {
+        let text = rendered(&["raft/leader-crash", "--at", "1500", "--theme", theme]);
+        [light, dark].map(|colour| text.contains(colour))
+    };
     assert_eq!([has("light"), has("dark"), has("auto")], [[true, false], [false, true], [true, true]]);
     assert!(rules("auto").contains("prefers-color-scheme:dark"));
     assert!(!rules("auto").contains("var("), "other programs than browsers know no variables");
+}
+
+#[test]
+fn a_fixed_theme_uses_only_what_converters_support() {
+    const SUPPORTED: &str = "x y width height rx cx cy r d transform opacity fill fill-opacity fill-rule stroke \
+        stroke-width stroke-opacity stroke-linecap stroke-linejoin font-family font-size font-weight text-anchor";
+    let pictures = [
+        "raft/leader-crash --at 1500 --show both",
+        "raft/cap --show both",
+        "raft/split-vote --view sequence",
+        "raft/in-both --view quorums",
+        "raft/in-both --panels",
+        "lock-service/fencing --vary none",
+    ];
+    for picture in pictures {
+        for look in ["--theme light --lang en", "--theme dark --lang zh"] {
+            let text = rendered(&picture.split(' ').chain(look.split(' ')).collect::<Vec<_>>());
+            let document = Document::parse(&text).expect("well-formed XML");
+            for node in document.root_element().descendants().skip(1).filter(Node::is_element) {
+                let tag = node.tag_name().name();
+                assert!(
+                    ["title", "desc", "g", "rect", "circle", "path", "text"].contains(&tag),
+                    "{picture}: {tag}"
+                );
+                assert!(
+                    node.attributes().all(|own| SUPPORTED.split(' ').any(|name| name == own.name())),
+                    "{node:?}"
+                );
+                let colours =
+                    ["fill", "stroke"].map(|name| node.attribute(name).filter(|colour| *colour != "none"));
+                assert!(colours.iter().flatten().all(|colour| colour.starts_with('#')), "{node:?}");
+                if let Some(words) = node.text().filter(|_| tag == "text") {
+                    assert_eq!(colours.iter().flatten().count(), 1, "a halo would cover “{words}”");
+                    let font = node.attribute("font-family").expect("a font");
+                    assert_eq!(
+                        font.starts_with("Noto Sans CJK"),
+                        words.contains(|letter| letter >= '\u{2e80}')
+                    );
+                    assert!(node.has_attribute("font-size"), "{node:?}");
+                }
+            }
+        }
+    }
 }
 
 /// The number of animated elements. Each must have exactly one rule for its animation.

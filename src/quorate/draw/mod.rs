@@ -12,6 +12,7 @@
 //! | names, times and faults around them | `around` |
 //! | styles from the page's stylesheet | `sheet` |
 //! | a moment as a file | `picture` |
+//! | the plain SVG that PDF converters read | `portable`, `outline` |
 //! | a part of a run as an animation | `film` |
 //! | the still that stands in for an embed or a figure | `poster` |
 //! | a story as a loop or as panels | `story` |
@@ -25,8 +26,10 @@ mod caption;
 mod compat;
 mod film;
 mod lanes;
+mod outline;
 mod pen;
 mod picture;
+mod portable;
 mod poster;
 mod shape;
 mod sheet;
@@ -45,6 +48,6 @@ pub use picture::{Picture, Seen, Show};
 pub use shape::{Shape, round};
 pub use stage::{Clocks, Drawing, Moment, Sight, Stage, Target, Thing, Tie, fill, tied};
 #[doc(hidden)]
-pub use stage::{CrashPosition, Excerpt, Sequence};
+pub use stage::{CrashPosition, Excerpt, Sequence, SequenceFigure};
 pub use svg::Theme;
 pub(crate) use svg::escaped as xml_escaped;

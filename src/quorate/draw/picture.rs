@@ -153,7 +153,7 @@ impl Picture {
         title: &str,
         words: &str,
     ) -> String {
-        let mut writer = Writer::new(self.theme);
+        let mut writer = Writer::new(self.theme, film.is_some());
         let mut height = 0.0;
         if self.show != Show::Lanes {
             height = stage_height;
@@ -178,7 +178,7 @@ impl Picture {
         title: &str,
         words: &str,
     ) -> String {
-        let mut writer = Writer::new(self.theme);
+        let mut writer = Writer::new(self.theme, film.is_some());
         self.put_ground(&mut writer, (0.0, height.ceil()), "var(--paper)");
         writer.put(&Shape::group("", shapes), DESK);
         self.document(writer, height.ceil(), film, title, words)
@@ -195,12 +195,13 @@ impl Picture {
         digest.write(shapes.as_bytes());
         let name = format!("quorate-{:08x}", digest.finish() as u32);
         let [rules, shapes] = [rules, shapes].map(|text| text.replace(NAME, &name));
+        let style = if rules.is_empty() { rules } else { format!("<style>{rules}</style>\n") };
         let lang = self.lang.code();
         let (width, height) = (round(self.width), round(height));
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"{name}\" width=\"{width}\" height=\"{height}\" \
              viewBox=\"0 0 {width} {height}\" role=\"img\" lang=\"{lang}\">\n\
-             <title>{}</title>\n<desc>{}</desc>\n<style>{rules}</style>\n{shapes}\n</svg>\n",
+             <title>{}</title>\n<desc>{}</desc>\n{style}{shapes}\n</svg>\n",
             escaped(title),
             escaped(words),
         )

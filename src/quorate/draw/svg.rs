@@ -2,6 +2,7 @@
 
 use super::pen::{Colour, Letters, Line, Pen};
 use super::picture::DESK;
+use super::portable::{Portable, Styled};
 use super::shape::{Shape, round};
 use super::sheet::{Element, Sheet, Values};
 use std::collections::BTreeMap;
@@ -156,10 +157,12 @@ pub(super) struct Writer {
     /// The index of the style for values and variables, with the present size of a `rem`.
     styled: BTreeMap<(Values, Rc<Values>), usize>,
     out: String,
+    /// The output instead, if the file needs no style sheet.
+    portable: Option<Portable>,
 }
 
 impl Writer {
-    pub(super) fn new(theme: Theme) -> Self {
+    pub(super) fn new(theme: Theme, is_animated: bool) -> Self {
         Self {
             sheet: Sheet::new(),
             theme,
@@ -170,6 +173,7 @@ impl Writer {
             styles: Vec::new(),
             styled: BTreeMap::new(),
             out: String::new(),
+            portable: (theme != Theme::Auto && !is_animated).then(Portable::default),
         }
     }
 
@@ -177,7 +181,29 @@ impl Writer {
     pub(super) fn put(&mut self, shape: &Shape, rem: f64) {
         self.rem = rem;
         self.styled.clear();
-        self.shape(shape);
+        if self.portable.is_none() {
+            self.shape(shape);
+        } else if let Some((styled, portable)) = self.computed(shape).zip(self.portable.as_mut()) {
+            portable.put(styled);
+        }
+    }
+
+    /// A shape with its styles as attributes; `None` if it is not displayed.
+    fn computed(&mut self, shape: &Shape) -> Option<Styled> {
+        self.around.push((shape.tag, shape.class.split_whitespace().map(str::to_owned).collect()));
+        let (mut values, variables) = self.ruled();
+        for (name, value) in shape.attributes.iter().filter(|(name, _)| !name.starts_with("data-")) {
+            values.entry((*name).to_owned()).or_insert_with(|| value.clone());
+        }
+        for value in values.values_mut() {
+            *value = self.sheet.resolve(value, &variables, self.theme == Theme::Dark, self.rem);
+        }
+        self.variables.push(variables);
+        let inside = shape.inside.iter().filter_map(|inner| self.computed(inner)).collect();
+        self.variables.pop();
+        self.around.pop();
+        let is_displayed = values.remove("display").is_none_or(|display| display != "none");
+        is_displayed.then(|| Styled { tag: shape.tag, values, text: shape.text.clone(), inside })
     }
 
     fn shape(&mut self, shape: &Shape) {
@@ -272,6 +298,9 @@ impl Writer {
 
     /// The CSS rules, which only apply within `scope`, and the SVG elements.
     pub(super) fn finish(self, scope: &str) -> (String, String) {
+        if let Some(portable) = self.portable {
+            return (String::new(), portable.out);
+        }
         let letters = self.sheet.resolve(LETTERS, &Values::new(), false, DESK);
         let (mut rules, mut dark) = (format!("{scope}{{font-family:{letters}}}"), String::new());
         let rule = |out: &mut String, place: usize, values: &[(String, String)]| {

@@ -1,0 +1,129 @@
+//! Path geometry for [portable](super::portable) files, which spell out dashes, hatching and wide lines.
+
+use super::round;
+use crate::view::scene::geometry::{Point, Rect, along, direction, distance};
+use std::f64::consts::{SQRT_2, TAU};
+
+/// The number of straight segments that stand for a curve.
+const SEGMENTS: u32 = 16;
+
+fn pair((x, y): Point) -> String {
+    format!("{} {}", round(x), round(y))
+}
+
+fn polyline(points: &[Point]) -> String {
+    format!("M{}", points.iter().copied().map(pair).collect::<Vec<_>>().join("L"))
+}
+
+/// The numbers in an attribute or in the arguments of a path command.
+pub(super) fn numbers(text: &str) -> Vec<f64> {
+    let text = text.replace('-', " -").replace("px", "");
+    text.split([' ', ',']).filter_map(|word| word.parse().ok()).collect()
+}
+
+/// The clockwise path around a rectangle with rounded corners.
+pub(super) fn rounded(area: &Rect, corner: f64) -> String {
+    let r = corner.min(area.w / 2.0).min(area.h / 2.0);
+    let (left, top, right, bottom) = (area.left(), area.top(), area.right(), area.bottom());
+    let corners = [
+        [(right - r, top), (right, top + r)],
+        [(right, bottom - r), (right - r, bottom)],
+        [(left + r, bottom), (left, bottom - r)],
+        [(left, top + r), (left + r, top)],
+    ];
+    let sides = corners.map(|[from, to]| format!("L{}A{} 0 0 1 {}", pair(from), pair((r, r)), pair(to)));
+    format!("M{}{}z", pair((left + r, top)), sides.concat())
+}
+
+/// The subpaths of a path as polylines. `None` if it has a command that is not supported.
+pub(super) fn flattened(path: &str) -> Option<Vec<Vec<Point>>> {
+    let mut lines: Vec<Vec<Point>> = Vec::new();
+    let shares = || (1..=SEGMENTS).map(|step| f64::from(step) / f64::from(SEGMENTS));
+    for (command, arguments) in path.matches(char::is_alphabetic).zip(path.split(char::is_alphabetic).skip(1))
+    {
+        let from = lines.last().and_then(|line| line.last().copied()).unwrap_or_default();
+        let origin = if command.starts_with(char::is_lowercase) { from } else { (0.0, 0.0) };
+        let point = |x: f64, y: f64| (origin.0 + x, origin.1 + y);
+        match (command, &numbers(arguments)[..]) {
+            ("M" | "m", &[x, y]) => lines.push(vec![point(x, y)]),
+            ("L" | "l", &[x, y]) => lines.last_mut()?.push(point(x, y)),
+            ("H" | "h", &[x]) => lines.last_mut()?.push((origin.0 + x, from.1)),
+            ("V" | "v", &[y]) => lines.last_mut()?.push((from.0, origin.1 + y)),
+            ("Z" | "z", []) => lines.last_mut()?.extend_from_within(..1),
+            ("A" | "a", &[rx, ry, _, large, sweep, x, y]) => {
+                let at = |share| on_arc([from, point(x, y)], (rx, ry), large > 0.0, sweep > 0.0, share);
+                lines.last_mut()?.extend(shares().map(at));
+            }
+            _ => return None,
+        }
+    }
+    Some(lines)
+}
+
+/// The point at a share of an elliptical arc that is not rotated (SVG 1.1, F.6.5).
+fn on_arc(ends: [Point; 2], (rx, ry): Point, is_large: bool, is_clockwise: bool, share: f64) -> Point {
+    if rx <= 0.0 || ry <= 0.0 || ends[0] == ends[1] {
+        return ends[1];
+    }
+    let [from, to] = ends.map(|(x, y)| (x / rx, y / ry));
+    let (half, middle, (dx, dy)) = (distance(from, to) / 2.0, along(from, to, 0.5), direction(from, to));
+    let radius = half.max(1.0);
+    let offset = (radius * radius - half * half).sqrt() * if is_large == is_clockwise { -1.0 } else { 1.0 };
+    let centre = (middle.0 - dy * offset, middle.1 + dx * offset);
+    let [start, end] = [from, to].map(|(x, y)| libm::atan2(y - centre.1, x - centre.0));
+    let angle = (end - start).rem_euclid(TAU) - if is_clockwise { 0.0 } else { TAU };
+    let (sin, cos) = libm::sincos(start + angle * share);
+    ((centre.0 + radius * cos) * rx, (centre.1 + radius * sin) * ry)
+}
+
+/// The dashes of a polyline, each as a subpath. Both lengths must be positive.
+pub(super) fn dashed(line: &[Point], dash: f64, gap: f64) -> String {
+    let (mut path, mut is_drawn, mut left) = (polyline(&line[..1]), true, dash);
+    for ends in line.windows(2) {
+        let (length, mut done) = (distance(ends[0], ends[1]), 0.0);
+        while length - done > left {
+            done += left;
+            path += if is_drawn { "L" } else { "M" };
+            path += &pair(along(ends[0], ends[1], done / length));
+            (is_drawn, left) = (!is_drawn, if is_drawn { gap } else { dash });
+        }
+        left -= length - done;
+        if is_drawn {
+            path += &format!("L{}", pair(ends[1]));
+        }
+    }
+    path
+}
+
+/// Rising diagonal lines across an area, at a distance from each other.
+pub(super) fn hatched(area: &Rect, spacing: f64) -> String {
+    let step = spacing * SQRT_2;
+    let line = |index: i32| {
+        let sum = f64::from(index) * step;
+        polyline(
+            &[area.left().max(sum - area.bottom()), area.right().min(sum - area.top())].map(|x| (x, sum - x)),
+        )
+    };
+    let (first, last) = ((area.left() + area.top()) / step, (area.right() + area.bottom()) / step);
+    (first.ceil() as i32..=last.floor() as i32).map(line).collect()
+}
+
+/// The clockwise path around the inside of a closed polyline.
+pub(super) fn clockwise(mut line: Vec<Point>) -> String {
+    if line.windows(2).map(|ends| ends[0].0 * ends[1].1 - ends[1].0 * ends[0].1).sum::<f64>() < 0.0 {
+        line.reverse();
+    }
+    polyline(&line) + "z"
+}
+
+/// Clockwise paths around what a round pen covers along a polyline.
+pub(super) fn widened(line: &[Point], width: f64) -> String {
+    let half = width / 2.0;
+    let band = |ends: &[Point]| {
+        let (dx, dy) = direction(ends[0], ends[1]);
+        let corner = |(end, side): (usize, f64)| (ends[end].0 + dy * side, ends[end].1 - dx * side);
+        polyline(&[(0, half), (1, half), (1, -half), (0, -half)].map(corner)) + "z"
+    };
+    let joints = line.iter().map(|point| rounded(&Rect::at(*point, (width, width)), half));
+    joints.chain(line.windows(2).map(band)).collect()
+}
