@@ -13,7 +13,12 @@ use quorate::tell::Tale;
 const WIDE: (f64, f64) = (900.0, 380.0);
 const NARROW: (f64, f64) = (360.0, 420.0);
 
-fn seen<T>(scenario: &Scenario, run: &mut dyn Cluster, moment: Moment, look: impl FnOnce(Sight) -> T) -> T {
+pub(super) fn seen<T>(
+    scenario: &Scenario,
+    run: &mut dyn Cluster,
+    moment: Moment,
+    look: impl FnOnce(Sight) -> T,
+) -> T {
     let (layout, mut frame) = (scenario.layout(), Frame::default());
     run.seek(moment);
     run.frame(&mut frame);
@@ -27,7 +32,7 @@ fn at<T>(scenario: &Scenario, ms: u64, look: impl FnOnce(Sight) -> T) -> T {
 }
 
 /// The texts of a diagram, each with its left, top, right and bottom. Latin letters are as wide as in a wide font.
-fn texts(sequence: &Sequence, sight: &Sight) -> Vec<(String, [f64; 4])> {
+pub(super) fn texts_of(shapes: &[Shape]) -> Vec<(String, [f64; 4])> {
     fn collect(shape: &Shape, all: &mut Vec<(String, [f64; 4])>) {
         shape.inside.iter().for_each(|inner| collect(inner, all));
         let number = |name| shape.attributes.iter().find(|(own, _)| *own == name)?.1.parse::<f64>().ok();
@@ -50,30 +55,39 @@ fn texts(sequence: &Sequence, sight: &Sight) -> Vec<(String, [f64; 4])> {
             };
         all.push((shape.text.clone(), [left, y - 0.8 * size, left + width, y + 0.15 * size]));
     }
-    let (mut shapes, mut all) = (sequence.draw(sight, f64::MIN..f64::MAX).under, Vec::new());
-    shapes.extend((!sequence.wraps()).then(|| sequence.names()));
+    let mut all = Vec::new();
     shapes.iter().for_each(|shape| collect(shape, &mut all));
     all
+}
+
+fn texts(sequence: &Sequence, sight: &Sight) -> Vec<(String, [f64; 4])> {
+    let mut shapes = sequence.draw(sight, f64::MIN..f64::MAX).under;
+    shapes.extend((!sequence.wraps()).then(|| sequence.names()));
+    texts_of(&shapes)
 }
 
 fn words(sequence: &Sequence, sight: &Sight) -> Vec<String> {
     texts(sequence, sight).into_iter().map(|(text, _)| text).collect()
 }
 
-/// The pairs of texts that overlap, in the page and in a file.
-fn overlaps(sight: &Sight) -> Vec<String> {
+/// The pairs of texts that overlap.
+pub(super) fn covered(all: &[(String, [f64; 4])]) -> Vec<String> {
     let mut found = Vec::new();
-    for sequence in [Sequence::scrolling(sight, None), Sequence::growing(sight)] {
-        let all = texts(&sequence, sight);
-        for (place, (text, own)) in all.iter().enumerate() {
-            let covers = |other: &[f64; 4]| {
-                own[0] < other[2] && other[0] < own[2] && own[1] < other[3] && other[1] < own[3]
-            };
-            let covered = all[..place].iter().filter(|(_, other)| covers(other));
-            found.extend(covered.map(|(other, _)| format!("“{text}” covers “{other}” in {:?}", sight.size)));
-        }
+    for (place, (text, own)) in all.iter().enumerate() {
+        let covers = |other: &[f64; 4]| {
+            own[0] < other[2] && other[0] < own[2] && own[1] < other[3] && other[1] < own[3]
+        };
+        let covered = all[..place].iter().filter(|(_, other)| covers(other));
+        found.extend(covered.map(|(other, _)| format!("“{text}” covers “{other}”")));
     }
     found
+}
+
+/// The same in the page and in a file.
+fn overlaps(sight: &Sight) -> Vec<String> {
+    let both = [Sequence::scrolling(sight, None), Sequence::growing(sight)];
+    let pairs = both.iter().flat_map(|sequence| covered(&texts(sequence, sight)));
+    pairs.map(|pair| format!("{pair} in {:?}", sight.size)).collect()
 }
 
 #[test]

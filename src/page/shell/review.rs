@@ -3,6 +3,7 @@
 
 use super::app::loading::fetch_next;
 use crate::host::Host;
+use crate::host::asked::{View, query};
 use crate::host::sliced::in_slices;
 use crate::words::{self, say};
 use quorate::scenario::{Review, Scenario, Words, is_short, read};
@@ -23,6 +24,10 @@ pub(super) async fn notify_of_mistake(host: Host, opened: Rc<Scenario>) {
     if !warnings.is_empty() {
         let texts: Vec<&str> = warnings.iter().map(|why| why.get(lang)).collect();
         host.complain(texts.join(lang.marks().space));
+    }
+    // A Sequence figure omits the notes that its run does not reach.
+    if host.page().asked().view == Some(View::Sequence) && query().is_some_and(|query| query.has("vary")) {
+        return;
     }
     // Tests check the stories of the gallery.
     if opened.story.is_empty() || read(&opened.id).as_ref() == Some(&*opened) {

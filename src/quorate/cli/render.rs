@@ -3,6 +3,7 @@
 use super::{Failure, output, source, span};
 use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL, story};
 use crate::draw::{Excerpt, Picture, Show, Theme};
+use crate::figure::Figure;
 use crate::model::{Lang, Span, Time, said};
 use crate::scenario::{View, Words};
 use clap::{Args, ValueEnum};
@@ -119,7 +120,12 @@ impl Render {
                 "Stories and figures have no timeline, so --show must be `watch` or `stage`."
             )));
         }
-        let (scenario, linked) = source::played(&self.scenario, lang)?;
+        let is_sequence =
+            matches!(self.view, Some(Sight::Sequence)) || self.since.is_some() || !self.hide.is_empty();
+        let (scenario, linked) = source::played_as(&self.scenario, lang, &|scenario| {
+            let vary = self.vary.as_ref().filter(|_| is_sequence)?;
+            Some(Figure::new(scenario, vary, View::Sequence).ok()?.to_check())
+        })?;
         let time = |option: &str, ms: Option<f64>| {
             let asked = ms.map(|ms| span(option, ms, Span(0)..=scenario.duration, lang)).transpose()?;
             Ok::<_, Failure>(asked.map(|at| Time(at.0)))

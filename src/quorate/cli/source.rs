@@ -57,14 +57,25 @@ pub(crate) fn simulated(name: &str, scenario: &Scenario, lang: Lang) -> Result<(
 
 /// Like [`scenario`], for a run that is played: the argument may also be a recording, but no cluster without a run.
 pub(crate) fn played(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
+    played_as(word, lang, &|_| None)
+}
+
+/// Like [`played`], but the warnings are about the scenario that `checked` returns, if any.
+pub(super) fn played_as(
+    word: &str,
+    lang: Lang,
+    checked: &dyn Fn(&Scenario) -> Option<Scenario>,
+) -> Result<(Scenario, Option<Time>), Failure> {
     let (scenario, at) = read(word, lang)?;
     if let Some(why) = survive::lacks_run(&scenario) {
         return Err(Failure::Input(format!("{word}: {}", why.get(lang))));
     }
-    warn(word, &scenario, lang);
+    let checked = checked(&scenario);
+    let checked = checked.as_ref().unwrap_or(&scenario);
+    warn(word, checked, lang);
     // The command is about to run the script anyway.
     if scenario.has_script() {
-        warn_of_story(word, &scenario, lang);
+        warn_of_story(word, checked, lang);
     }
     Ok((scenario, at))
 }

@@ -45,7 +45,7 @@ fn balanced(text: &str, width: f64) -> Vec<String> {
 }
 
 /// Breaks a text into lines of at most `width` em, at spaces or between Chinese characters where possible.
-fn wrapped(text: &str, width: f64) -> Vec<String> {
+pub(super) fn wrapped(text: &str, width: f64) -> Vec<String> {
     let is_wide = |letter: char| letter >= '\u{2e80}';
     let (mut lines, mut line, mut last_break) = (Vec::new(), String::new(), 0);
     for letter in text.trim().chars() {

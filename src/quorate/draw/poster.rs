@@ -1,7 +1,7 @@
 //! Posters: the still images that stand in for embedded runs and figures.
 
 use super::caption::Caption;
-use super::{Excerpt, Picture, Seen, Show, Sight, Stage};
+use super::{Excerpt, Picture, Seen, SequenceFigure, Show, Sight, Stage};
 use crate::figure::Figure;
 use crate::model::Time;
 use crate::scenario::{Scenario, View};
@@ -37,20 +37,24 @@ impl Picture {
         self.draw_excerpt(&seen, Default::default(), view.unwrap_or_else(|| self.staged_view(&seen)), excerpt)
     }
 
-    /// Draws the diagram of a figure at a time, with a sentence below it.
+    /// Draws the diagram of a figure with a sentence below it. It shows the time `at`, or else the one that
+    /// the sentence is `about`.
     #[doc(hidden)]
     pub fn figure(
         &self,
         scenario: &Scenario,
         run: &mut dyn Cluster,
-        (at, excerpt): (Time, Excerpt),
+        (about, at, excerpt): (Time, Option<Time>, Excerpt),
         figure: &Figure,
         sentence: &str,
     ) -> String {
+        let mut sequence = (figure.view() == View::Sequence)
+            .then(|| SequenceFigure::new(figure, scenario, run, (about, at), excerpt));
+        let at = sequence.as_ref().map_or(at.unwrap_or(about), SequenceFigure::moment);
         let (layout, frame) = (scenario.layout(), frame_at(Moment::Time(at), run));
         let height = self.zoom() * if self.is_upright() { FIGURE_HEIGHT.1 } else { FIGURE_HEIGHT.0 };
         let size = (self.width, height);
-        let sight = Sight {
+        let mut sight = Sight {
             size,
             view: figure.view(),
             shows_overlap: figure.shows_overlap(),
@@ -59,8 +63,12 @@ impl Picture {
             excerpt,
             ..self.sight(&layout, run, &frame)
         };
-        let (mut stage, mut caption) = (Stage::default(), Caption::new(self.width, height + 6.0));
-        stage.set(&sight);
+        let mut stage = Stage::default();
+        match &mut sequence {
+            Some(sequence) => stage.show(sequence.draw_all_notes(&mut sight)),
+            None => stage.set(&sight),
+        };
+        let mut caption = Caption::new(self.width, sight.size.1 + 6.0);
         let shapes = vec![stage.still(&sight), caption.add(sentence, 15.0 * self.zoom(), "var(--ink)")];
         self.captioned(shapes, caption.bottom + 10.0, None, self.name(scenario), sentence)
     }

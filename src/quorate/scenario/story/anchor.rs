@@ -3,9 +3,9 @@
 //! [`Cue`](super::Cue) and [`What`] are released and cannot be extended. An anchor is therefore stored as a claim about
 //! a fault whose number no document can have. Only this file knows that encoding.
 
-use super::Beat;
 use super::told::Told;
-use crate::model::{NodeId, Op, Outcome, Span, Spec, Time};
+use super::{Beat, Task};
+use crate::model::{NodeId, Op, Outcome, Span, Spec, Time, Tone};
 use crate::scenario::claims::claim::{ClaimForm, Counted};
 use crate::scenario::format::document::needed;
 use crate::scenario::format::form::*;
@@ -69,6 +69,35 @@ impl Beat {
     pub(crate) fn message(&self, frame: &Frame) -> Option<MessageName> {
         let anchor = self.cue.filter(|cue| !cue.before)?.when.anchor()?;
         Some(frame.flights.iter().find(|flight| anchor.matches(flight.name(), flight.sent))?.name())
+    }
+}
+
+impl Scenario {
+    /// Places a story step as a note, regardless of where the other steps fall in this run. Returns its time, and the
+    /// record in which its message is sent. For a message, the time is that of its arrival.
+    pub(crate) fn place_of_note(&self, step: usize, run: &dyn Cluster) -> Option<(Time, Option<usize>)> {
+        let (beat, earlier, trace) = (&self.story[step], &self.story[..step], run.trace());
+        let anchor = beat.cue.filter(|_| matches!(beat.task, Task::Listen))?.when.anchor()?;
+        if let Anchor::At(at) = anchor {
+            return (at <= run.computed()).then_some((at, None));
+        }
+        // As in a story, a message comes after the last fixed time, and a repeated cue means the next message.
+        let (mut since, mut repeats) = (self.start, 0);
+        for other in earlier {
+            match other.cue.and_then(|cue| cue.when.anchor()) {
+                Some(Anchor::At(at)) => (since, repeats) = (at, 0),
+                _ => repeats += usize::from(other.cue == beat.cue),
+            }
+        }
+        let mut found = trace.of_kind(Kind::Send).filter_map(|(place, record)| {
+            let Detail::Send { takes, .. } = record.detail() else { return None };
+            let is_heartbeat =
+                run.spec().messages.get(usize::from(record.sends()?.code))?.tone == Tone::Routine;
+            let is_meant = anchor.matches(trace.message(record, run.spec())?, record.at());
+            (is_meant && !is_heartbeat && record.at() + takes >= since)
+                .then(|| (record.at() + takes, Some(place)))
+        });
+        found.nth(repeats)
     }
 }
 

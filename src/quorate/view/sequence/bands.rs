@@ -20,7 +20,9 @@ impl Builder<'_> {
             if let Detail::Role { role, epoch, leads } = self.trace.records()[role].detail() {
                 self.roles[node.index()] = Some((role, leads));
                 let is_down = health.is_some_and(|place| self.trace.records()[place].kind == Kind::Crash);
-                if leads && !is_down && !self.lanes.is_merged(lane) {
+                let is_office =
+                    self.words.spec.roles.get(usize::from(role)).is_some_and(|word| word.is_office());
+                if leads && is_office && !is_down && !self.lanes.is_merged(lane) {
                     self.out.bands.push(Band {
                         lane,
                         from: None,

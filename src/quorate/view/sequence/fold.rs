@@ -1,5 +1,6 @@
 //! Folds rounds that only repeat what the diagram has already shown since the last fault or successful request.
 
+use super::Scope;
 use super::selection::Selection;
 use super::window::event_start;
 use crate::model::{Lang, Notice, said};
@@ -33,11 +34,11 @@ enum Pattern {
 pub(super) fn folds(
     run: &dyn Cluster,
     all: &Rounds,
-    records: &Range<usize>,
+    scope: &Scope,
     selection: &mut Selection,
     lang: Lang,
 ) -> Vec<Fold> {
-    let items = items(run, all, records, selection);
+    let items = items(run, all, scope, selection);
     let (mut seen, mut folds, mut first) = (Vec::new(), Vec::new(), 0);
     for (place, (_, pattern)) in items.iter().enumerate() {
         if *pattern == Pattern::News || !seen.contains(pattern) {
@@ -59,14 +60,9 @@ pub(super) fn folds(
 }
 
 /// The patterns of all that is drawn, each with its record, in order.
-fn items(
-    run: &dyn Cluster,
-    all: &Rounds,
-    records: &Range<usize>,
-    selection: &Selection,
-) -> Vec<(usize, Pattern)> {
+fn items(run: &dyn Cluster, all: &Rounds, scope: &Scope, selection: &Selection) -> Vec<(usize, Pattern)> {
     let (trace, spec, mut items) = (run.trace(), run.spec(), Vec::new());
-    let mut events = Vec::new();
+    let (records, mut events) = (&scope.records, Vec::new());
     for (round, _) in all.rounds.iter().zip(&selection.rounds).filter(|(_, is_drawn)| **is_drawn) {
         let (tally, code) = (round.tally(), round.request.map(|request| spec.message_kind(request.code)));
         let result = tally.map(|tally| tally.result);
@@ -102,7 +98,13 @@ fn items(
     });
     let violations =
         run.violations().iter().map(|violation| trace.records_until(violation.event).saturating_sub(1));
-    items.extend(violations.filter(|record| records.contains(record)).map(|record| (record, Pattern::News)));
+    let notes = scope.notes.iter().map(|(place, _)| place.sent.unwrap_or_else(|| place.record(trace)));
+    items.extend(
+        violations
+            .chain(notes)
+            .filter(|record| records.contains(record))
+            .map(|record| (record, Pattern::News)),
+    );
     items.sort_by_cached_key(|(record, _)| *record as u64);
     items
 }

@@ -46,8 +46,10 @@ impl Hues {
 
 impl Builder<'_> {
     pub(super) fn on_open(&mut self, place: usize, id: usize) {
-        let (round, node) = (&self.all.rounds[id], self.trace.records()[place].node);
-        let Some(lane) = self.lanes.of_node(round.asker().unwrap_or(node)) else { return };
+        let round = &self.all.rounds[id];
+        // A round that began before the diagram opens at its first record, which may be another node's.
+        let node = round.asker().unwrap_or(self.trace.records()[place].node);
+        let Some(lane) = self.lanes.of_node(node) else { return };
         let mut step = self.step(lane, place);
         if self.out.steps[step].heading.is_some() || self.out.steps[step].label.is_some() {
             step = self.push(lane, place, Order::Lane);
@@ -67,6 +69,7 @@ impl Builder<'_> {
             tally: tally.map(bar),
             hue,
             steps: (step, step),
+            until: tally.and_then(|tally| tally.end).map(|end| self.trace.records()[end].at()),
             lanes: (lane, lane),
             is_opposite: self.lanes.all[lane].is_opposite,
             has_replies,

@@ -30,7 +30,7 @@ impl Lanes {
         let (run, lang) = (words.run, words.lang);
         let everyone = NodeSet::full(run.rule().nodes());
         let (mut busy, mut clients, mut history) = (scope.shown, Vec::new(), vec![0; everyone.len()]);
-        let kinds = [Kind::Call, Kind::Return, Kind::Crash, Kind::Pause];
+        let kinds = [Kind::Call, Kind::Return, Kind::Crash, Kind::Pause, Kind::Resume];
         run.trace().first(scope.records.clone(), &Sieve::of(&kinds), &mut |_, record| {
             busy.insert(record.node);
             match client_of(record) {

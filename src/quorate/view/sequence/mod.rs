@@ -13,17 +13,20 @@
 //! | headings and their colours | `headings` |
 //! | texts; the contents of menus | `words`; `details` |
 //! | logical clocks and causes | `clocks` |
+//! | the times in a figure; the part that it shows | `times`; `excerpts` |
 
 mod bands;
 mod clients;
 mod clocks;
 mod details;
+pub(crate) mod excerpts;
 mod fold;
 mod headings;
 mod lanes;
 mod messages;
 mod selection;
 mod steps;
+mod times;
 pub(crate) mod window;
 mod words;
 
@@ -33,6 +36,7 @@ pub(crate) use words::Texts;
 
 use crate::model::{NodeSet, Time};
 use crate::rounds::{RoundResult, Rounds};
+use crate::sim::Trace;
 use std::ops::Range;
 
 /// What a diagram is to show.
@@ -50,6 +54,40 @@ pub(crate) struct Scope<'a> {
     pub shown: NodeSet,
     /// Whether every event must be drawn, as logical clocks require.
     pub is_exact: bool,
+    /// Whether to leave out a request that is sent again only because its answer is slow.
+    pub omits_resent: bool,
+    /// The writer's notes.
+    pub notes: Vec<(NotePlace, String)>,
+}
+
+/// The place of a writer's note in a run.
+#[derive(Clone, Copy)]
+pub(crate) struct NotePlace {
+    /// Its time, or that at which its message is due.
+    pub at: Time,
+    /// The record in which its message is sent.
+    pub sent: Option<usize>,
+}
+
+impl NotePlace {
+    /// Its time, or that at which its message is sent.
+    pub(crate) fn time_of_start(self, trace: &Trace) -> Time {
+        self.sent.map_or(self.at, |sent| trace.records()[sent].at())
+    }
+
+    /// The record after which it is drawn.
+    pub(crate) fn record(self, trace: &Trace) -> usize {
+        trace.after(self.at).saturating_sub(1)
+    }
+}
+
+/// A writer's note in a diagram.
+#[derive(Debug)]
+pub(crate) struct StoryNote {
+    pub lines: Vec<String>,
+    /// The divider that keeps its place, and the message that it points at.
+    pub step: usize,
+    pub arrow: Option<usize>,
 }
 
 /// A sequence diagram.
@@ -61,7 +99,8 @@ pub(crate) struct Diagram {
     pub arrows: Vec<Arrow>,
     pub headings: Vec<Heading>,
     pub bands: Vec<Band>,
-    /// Whether it leaves out repeated requests of clients that led to nothing.
+    pub notes: Vec<StoryNote>,
+    /// Whether it leaves out repeated requests that led to nothing.
     pub omits_retries: bool,
 }
 
@@ -127,6 +166,8 @@ pub(crate) enum Divider {
     Fault,
     /// A property is violated.
     Violation,
+    /// The writer's note with this index, which has the text.
+    Note(usize),
 }
 
 /// A text with its colour.
@@ -211,6 +252,8 @@ pub(crate) struct Heading {
     pub hue: u8,
     /// Its first and its last step.
     pub steps: (usize, usize),
+    /// The time at which its tally ends.
+    pub until: Option<Time>,
     /// The first and the last lane that it involves.
     pub lanes: (usize, usize),
     /// Whether it stands on the far side of the lanes.

@@ -59,7 +59,7 @@ impl Selection {
         }
         let is_drawn = |message: &Message| {
             let request = message.request.map(|request| &all.messages[request]);
-            message.sent >= start
+            scope.records.contains(&message.sent)
                 && !is_hidden(message)
                 && request.is_none_or(|request| {
                     !is_hidden(request) && (request.sent >= start || message.is_counted)
@@ -75,12 +75,42 @@ impl Selection {
             let name = round.kind.and_then(|kind| kind.requests.first());
             let is_unsent = round.request.is_none()
                 && !names(scope.hide).any(|own| name.is_some_and(|name| name.eq_ignore_ascii_case(own)));
-            has_arrow && is_asked || round.start >= start && (is_asked || is_unsent)
+            has_arrow && is_asked || scope.records.contains(&round.start) && (is_asked || is_unsent)
         });
         let rounds: Vec<bool> = rounds.collect();
         let of_rounds = messages.iter().zip(&all.messages);
         let messages =
             of_rounds.map(|(is_drawn, message)| *is_drawn && message.round.is_none_or(|round| rounds[round]));
         Self { messages: messages.collect(), rounds, replies }
+    }
+
+    /// Omits each repeated request, with its reply, that adds nothing to a vote which is already on its way. Returns whether
+    /// there are any.
+    pub(super) fn omit_resent(&mut self, run: &dyn Cluster, all: &Rounds, scope: &Scope) -> bool {
+        let (mut votes, mut has_any) = (Vec::<(&Message, &Message)>::new(), false);
+        for (place, own) in all.messages.iter().enumerate().filter(|(_, own)| own.part == Part::Request) {
+            let reply = self.replies[place].map(|reply| &all.messages[reply]);
+            let matters = |message: &Message| {
+                message.is_counted
+                    || message.part == Part::Refusal
+                    || scope.notes.iter().any(|(note, _)| note.sent == Some(message.sent))
+            };
+            votes.retain(|(_, vote)| vote.end > Some(own.sent));
+            let is_resent = votes
+                .iter()
+                .any(|(first, _)| (first.from, first.to, first.fact) == (own.from, own.to, own.fact));
+            if is_resent && !matters(own) && !reply.is_some_and(matters) {
+                has_any |= self.messages[place];
+                [place]
+                    .into_iter()
+                    .chain(self.replies[place])
+                    .for_each(|message| self.messages[message] = false);
+            } else if let Some(vote) =
+                reply.filter(|reply| reply.part == Part::Grant && reply.loss(run.trace()).is_none())
+            {
+                votes.push((own, vote));
+            }
+        }
+        has_any
     }
 }

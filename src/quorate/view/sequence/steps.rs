@@ -5,7 +5,7 @@ use super::headings::Hues;
 use super::lanes::Lanes;
 use super::selection::Selection;
 use super::words::Texts;
-use super::{Colour, Diagram, Divider, Note, Order, Scope, Step};
+use super::{Colour, Diagram, Divider, Note, NotePlace, Order, Scope, Step, StoryNote};
 use crate::model::{Fact, NodeId, NodeSet, RequestId, Span, Time, said};
 use crate::rounds::{Part, RoundResult, Rounds};
 use crate::sim::{Detail, Fault, FaultKind, Kind, Loss, Record, Sieve, Trace};
@@ -33,6 +33,8 @@ pub(super) enum Happening {
     Sent(usize),
     /// A violation, by its index.
     Violation(usize),
+    /// A writer's note, by its index.
+    Note(usize),
 }
 
 pub(super) struct Builder<'a> {
@@ -79,9 +81,10 @@ impl<'a> Builder<'a> {
     pub(super) fn new(words: &'a Wording<'a>, all: &'a Rounds, scope: &'a Scope<'a>) -> Self {
         let (run, trace) = (words.run, words.run.trace());
         let mut selection = Selection::of(run, all, scope);
+        let omits_retries = scope.omits_resent && selection.omit_resent(run, all, scope);
         let folds = match scope.is_exact {
             true => Vec::new(),
-            false => folds(run, all, &scope.records, &mut selection, words.lang),
+            false => folds(run, all, scope, &mut selection, words.lang),
         };
         let lanes = Lanes::of(words, all, &selection, scope);
         let delays = all.messages.iter().filter(|message| message.from != message.to).take(99);
@@ -92,8 +95,8 @@ impl<'a> Builder<'a> {
             .collect();
         delays.sort_by_cached_key(|delay| *delay);
         let idle = IDLE_MIN.0.max(Span(IDLE_MIN.1 * delays.get(delays.len() / 2).copied().unwrap_or(0)));
-        let (out, now, waiting, shared, calls, pending, open, has_failed, stopped, own_event) =
-            Default::default();
+        let out = Diagram { omits_retries, ..Diagram::default() };
+        let (now, waiting, shared, calls, pending, open, has_failed, stopped, own_event) = Default::default();
         Self {
             words,
             trace,
@@ -140,6 +143,7 @@ impl<'a> Builder<'a> {
                     self.open += usize::from(self.all.rounds[round].tally().is_some());
                 }
                 Happening::Sent(message) => self.on_sent(place, message),
+                Happening::Note(note) => self.on_note(place, note),
                 Happening::Violation(violation) => {
                     let property = self.words.run.violations()[violation].property.name.get(self.words.lang);
                     self.divide(
@@ -224,7 +228,17 @@ impl<'a> Builder<'a> {
             let last = self.trace.records_until(violation.event).saturating_sub(1);
             all.extend(records.contains(&last).then_some((last, 7, Happening::Violation(place))));
         }
-        self.out.omits_retries = !omitted.is_empty();
+        for (note, (place, _)) in self.scope.notes.iter().enumerate() {
+            let record = place.record(self.trace);
+            all.extend((place.sent.unwrap_or(record) >= records.start).then_some((
+                record,
+                7,
+                Happening::Note(note),
+            )));
+        }
+        // The rounds may have been read beyond the end of the diagram.
+        all.retain(|(record, ..)| *record < records.end);
+        self.out.omits_retries |= !omitted.is_empty();
         all.sort_by_cached_key(|(record, rank, _)| (*record as u64) << 3 | rank);
         all.into_iter().map(|(record, _, happening)| (record, happening)).collect()
     }
@@ -260,6 +274,14 @@ impl<'a> Builder<'a> {
         self.last
             .iter_mut()
             .for_each(|last| *last = last.filter(|last| self.out.steps[*last].event == event));
+    }
+
+    fn on_note(&mut self, record: usize, note: usize) {
+        let (NotePlace { at, sent }, text) = self.scope.notes[note].clone();
+        let arrow = sent.and_then(|_| self.out.arrows.iter().position(|arrow| arrow.sent == sent));
+        let (event, divider) = (self.trace.event_of(record), Some(Divider::Note(self.out.notes.len())));
+        self.out.notes.push(StoryNote { lines: vec![text], step: self.out.steps.len(), arrow });
+        self.out.steps.push(Step { record, event, at, divider, order: Order::Free, ..Step::default() });
     }
 
     /// The step of an event on a lane, if it has one.
@@ -388,7 +410,7 @@ impl<'a> Builder<'a> {
         let own = &mut self.out.steps[step];
         let mark = if is_own.is_some() { own.own_vote.as_mut() } else { own.mark.as_mut() };
         match mark.filter(|mark| mark.event == event) {
-            Some(_) if is_merged => {}
+            Some(mark) if is_merged || mark.note.text == text => {}
             Some(mark) if mark.note.text.is_empty() => mark.note.text = text,
             Some(mark) => mark.note.text = format!("{}{comma}{text}", mark.note.text),
             None => {

@@ -1,6 +1,6 @@
 //! The positions of the lanes. Lengths run *along* time or *across* it, so that one layout serves both orientations.
 
-use super::Overflow;
+use super::{Overflow, notes};
 use crate::draw::Sight;
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, width};
 use crate::view::sequence::{Diagram, Lane};
@@ -36,11 +36,13 @@ pub(super) struct Frame {
     pub wraps: bool,
     /// Across time: the size of a row, the first lane, and the distance between two lanes.
     pub across: f64,
-    first: f64,
+    pub first: f64,
     pub pitch: f64,
     /// Across time: where the headings on the near and on the far side begin, and the middle of the dividers' texts.
     pub headings: [f64; 2],
     pub foot: f64,
+    /// Across time: where the writer's notes begin.
+    pub notes: f64,
 }
 
 /// The width of a text that is not bold.
@@ -55,10 +57,13 @@ fn margins(diagram: &Diagram) -> (f64, f64) {
     let last = diagram.lanes.len().saturating_sub(1);
     let has_notes =
         diagram.steps.iter().any(|step| step.lane == last && step.divider.is_none() && step.has_text());
-    let has_foot = diagram.steps.iter().any(|step| step.divider.is_some());
+    let has_foot = diagram.steps.iter().any(|step| step.divider.is_some() && step.has_text());
     let near = if diagram.headings.is_empty() { 0.0 } else { HEADING.0 };
     let far = if has_far { HEADING.0 } else { 0.0 } + if has_foot { FOOT } else { 0.0 };
-    (near + BESIDE + 11.0, if has_notes { BESIDE + 9.0 } else { RADIUS + 7.0 } + far)
+    (
+        near + BESIDE + 11.0,
+        if has_notes { BESIDE + 9.0 } else { RADIUS + 7.0 } + far + notes::row_height(diagram),
+    )
 }
 
 fn height(diagram: &Diagram, pitch: f64) -> f64 {
@@ -104,7 +109,7 @@ impl Frame {
             let row = if overflow == Overflow::Fits { size.1 - start } else { f64::INFINITY };
             let (view, across, first) =
                 (if overflow == Overflow::Grows { 0.0 } else { size.1 }, size.0, pitch / 2.0);
-            let (headings, foot) = Default::default();
+            let (headings, foot, notes) = Default::default();
             return Self {
                 is_upright,
                 start,
@@ -117,6 +122,7 @@ impl Frame {
                 pitch,
                 headings,
                 foot,
+                notes,
             };
         }
         let name =
@@ -132,8 +138,9 @@ impl Frame {
         let own = height(diagram, pitch);
         let across = if overflow == Overflow::Grows { own + 6.0 } else { room.max(own) };
         let top = (across - own) / 2.0;
-        let has_foot = diagram.steps.iter().any(|step| step.divider.is_some());
-        let bottom = top + own - if has_foot { FOOT } else { 0.0 };
+        let has_foot = diagram.steps.iter().any(|step| step.divider.is_some() && step.has_text());
+        let notes = top + own - notes::row_height(diagram);
+        let bottom = notes - if has_foot { FOOT } else { 0.0 };
         let wraps = overflow != Overflow::Scrolls;
         Self {
             is_upright,
@@ -147,6 +154,7 @@ impl Frame {
             pitch,
             headings: [top + 2.0, bottom - HEADING.0],
             foot: bottom + FOOT / 2.0,
+            notes: notes + 3.0,
         }
     }
 

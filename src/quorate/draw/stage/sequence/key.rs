@@ -5,7 +5,7 @@ use super::super::{Clocks, Sight, Target};
 use super::frame::plain_width;
 use super::marks;
 use crate::draw::Shape;
-use crate::model::{Time, Tone, said};
+use crate::model::{Tone, said};
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, shortened};
 use crate::view::sequence::{Colour, Diagram, Mark, MarkKind, Note};
 
@@ -21,11 +21,11 @@ pub(super) struct Key {
 }
 
 impl Key {
-    /// The key of a diagram. If that omits earlier messages, it begins at the given time.
+    /// The key of a diagram, with a sentence about the part of the run that is `omitted`.
     pub(super) fn new(
         diagram: &Diagram,
         sight: &Sight,
-        omitted: Option<Time>,
+        omitted: Option<String>,
         has_clocks: bool,
         width: f64,
     ) -> Self {
@@ -50,9 +50,7 @@ impl Key {
         if sight.grows && diagram.bands.iter().any(|band| band.hue.is_some()) {
             say(said!(lang, "Thick lane: leader."));
         }
-        if let Some(at) = omitted {
-            say(said!(lang, "Earlier messages (before {ms} ms) are not shown.", ms = at.as_ms().floor()));
-        }
+        omitted.into_iter().for_each(&mut say);
         if !sight.excerpt.hide.trim().is_empty() {
             let names: Vec<&str> =
                 sight.excerpt.hide.split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
@@ -66,6 +64,9 @@ impl Key {
                 || sight.step.is_some() =>
             {
                 say(said!(lang, "Highlighted: what led to this event."));
+            }
+            Clocks::None if sight.is_figure && diagram.omits_retries => {
+                say(said!(lang, "Some retries omitted."))
             }
             Clocks::None if sight.is_figure => {}
             Clocks::None if diagram.omits_retries && !omits_heartbeats => {

@@ -13,6 +13,8 @@ const HOPS: [f64; 4] = [76.0, 58.0, 44.0, 32.0];
 /// The same if time runs downwards, and the length of a client's message.
 const UPRIGHT_HOP: f64 = 32.0;
 const CLIENT_HOP: f64 = 16.0;
+/// The length of a message in a picture that has too little room.
+const TIGHT_HOP: f64 = 18.0;
 /// The size of a cell of the skyline, and the least distance between two texts.
 const CELL: f64 = 1.0;
 const GAP: f64 = 4.0;
@@ -65,11 +67,20 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn of(diagram: &Diagram, frame: &Frame) -> Self {
         if frame.is_upright {
-            let mut layout = Placer::new(diagram, frame, UPRIGHT_HOP).place_all();
-            (0..diagram.headings.len()).for_each(|heading| layout.open_gap(diagram, frame, heading));
-            return layout;
+            let placed = |hop| {
+                let mut layout = Placer::new(diagram, frame, hop).place_all();
+                (0..diagram.headings.len()).for_each(|heading| layout.open_gap(diagram, frame, heading));
+                layout
+            };
+            let roomy = Some(placed(UPRIGHT_HOP)).filter(|layout| layout.end <= frame.start + frame.row);
+            return roomy.unwrap_or_else(|| placed(TIGHT_HOP));
         }
         let mut best = Placer::new(diagram, frame, HOPS[HOPS.len() - 1]).place_all();
+        // Steep arrows are easier to follow than a second row.
+        let tight = (best.rows == 2).then(|| Placer::new(diagram, frame, TIGHT_HOP).place_all());
+        if let Some(tight) = tight.filter(|tight| tight.rows == 1) {
+            return tight;
+        }
         for hop in HOPS.into_iter().rev().skip(1) {
             let room = if frame.wraps { frame.row_start(best.rows) } else { frame.view };
             let wider = (best.end <= room).then(|| Placer::new(diagram, frame, hop).place_all());
@@ -399,12 +410,19 @@ impl<'a> Placer<'a> {
         // A cut also waits for the headings, so that it does not run through their boxes.
         let crossed = match (frame.is_upright, divider) {
             (true, _) => (0.0, frame.across),
+            // A note about a message takes no room along time.
+            (false, Divider::Note(note)) if self.diagram.notes[note].arrow.is_some() => {
+                let at = self.furthest.max(self.floor);
+                return Place { arrive: at, leave: at, ..Place::default() };
+            }
             (false, Divider::Cut) => (0.0, frame.foot - LINE / 2.0 - 2.0),
-            (false, Divider::Fault | Divider::Violation) => {
+            (false, Divider::Fault | Divider::Violation | Divider::Note(_)) => {
                 (first - BESIDE - LINE / 2.0, last + BESIDE + LINE / 2.0)
             }
         };
-        let thickness = if frame.is_upright {
+        let thickness = if let (Divider::Note(note), true) = (divider, frame.is_upright) {
+            super::notes::size(&self.diagram.notes[note]).1
+        } else if frame.is_upright {
             LINE + 6.0
         } else if divider == Divider::Cut {
             12.0
@@ -421,6 +439,15 @@ impl<'a> Placer<'a> {
         place.shift(self.furthest.max(self.floor - 12.0) + thickness / 2.0 + 7.0);
         let clearance = place.areas().map(|area| self.clearance(area)).fold(0.0, f64::max);
         place.shift(clearance);
+        // A violation often ends a row, so its long text uses the free room before it.
+        if let Some(note) = &mut place.note
+            && divider == Divider::Violation
+            && !frame.is_upright
+            && frame.row.is_finite()
+        {
+            note.x -= (wide - 48.0).max(0.0);
+            note.x += self.clearance(note);
+        }
         place
     }
 
@@ -436,7 +463,7 @@ impl<'a> Placer<'a> {
         place.start = start;
         let on_lane = place.own_vote.or(place.mark).map_or(place.leave, |mark| mark.right().max(place.leave));
         let on_lane = if self.frame.is_upright { place.end() } else { on_lane };
-        if step.divider.is_some() {
+        if step.divider.is_some() && place.mark.is_some() {
             (self.floor, self.furthest) = (on_lane + 8.0, on_lane + 8.0);
             return;
         }

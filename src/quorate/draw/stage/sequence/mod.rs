@@ -9,19 +9,23 @@
 //! | shapes | `paint`, `marks` |
 //! | the key below the diagram | `key` |
 //! | what can be tapped or dragged | `controls` |
+//! | the diagram of a figure; the writer's notes in it | `figure`; `notes` |
 
 mod controls;
+mod figure;
 mod frame;
 mod key;
 mod layout;
 mod marks;
+mod notes;
 mod paint;
 
 pub use controls::CrashPosition;
+pub use figure::SequenceFigure;
 
 use super::{Clocks, Drawing, Sight};
 use crate::draw::Shape;
-use crate::model::Time;
+use crate::model::{Time, said};
 use crate::rounds::Rounds;
 use crate::view::scene::wording::Wording;
 use crate::view::sequence::{Diagram, Scope, window};
@@ -62,17 +66,25 @@ pub struct Sequence {
     records: Range<usize>,
     /// The first record that may be drawn, and the end of the records up to the moment on show.
     limits: Range<usize>,
+    /// The time after which nothing is drawn yet, while a figure plays.
+    now: Option<Time>,
 }
 
-/// Draws the exchange that leads to a moment, for a file or a figure.
+/// Draws the exchange that leads to a moment, for a file.
 pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
-    let sequence = Sequence::wrapped(words, sight);
-    let mut drawing = sequence.draw(sight, f64::MIN..f64::MAX);
-    drawing.over.extend((!sequence.wraps()).then(|| sequence.names()));
-    drawing.over.push(super::moved(sequence.key(), (0.0, sequence.key_top())));
-    drawing.height =
-        sight.grows.then(|| ((sequence.key_top() + sequence.key.height() + 4.0) * sequence.zoom).ceil());
-    drawing
+    Sequence::wrapped(words, sight).complete(sight)
+}
+
+/// Places the lanes and the steps in a picture of some size without its key.
+fn arranged(diagram: &Diagram, is_upright: bool, size: (f64, f64), overflow: Overflow) -> (Frame, Layout) {
+    let mut frame = Frame::new(diagram, is_upright, size, overflow, 1);
+    let mut layout = Layout::of(diagram, &frame);
+    if overflow == Overflow::Fits && layout.rows > 1 {
+        let rows = layout.rows.min(Frame::rows_max(diagram, size.1));
+        frame = Frame::new(diagram, is_upright, size, overflow, rows);
+        layout = Layout::of(diagram, &frame);
+    }
+    (frame, layout)
 }
 
 /// The first record that a sight allows, and the end of the records up to its moment.
@@ -193,6 +205,8 @@ impl Sequence {
             omits_idle: overflow != Overflow::Scrolls && sight.clocks == Clocks::None,
             shown: sight.shown,
             is_exact: wants_clocks,
+            omits_resent: false,
+            notes: Vec::new(),
         };
         let mut diagram = Diagram::of(words, rounds, &scope);
         let has_clocks = wants_clocks && diagram.lanes.iter().all(|lane| lane.nodes.len() <= 1);
@@ -202,9 +216,15 @@ impl Sequence {
         let limits = limits(sight);
         // The page loads earlier messages as the reader scrolls back to them.
         let is_cut = has_earlier && (overflow != Overflow::Scrolls || records.start <= limits.start);
-        let omitted = diagram.steps.first().filter(|_| is_cut).map(|first| first.at);
+        let omitted = diagram.steps.first().filter(|_| is_cut).map(|first| {
+            said!(
+                sight.lang,
+                "Earlier messages (before {ms} ms) are not shown.",
+                ms = first.at.as_ms().floor()
+            )
+        });
         let buttons = if overflow == Overflow::Scrolls { BUTTONS } else { 0.0 };
-        let key = |width: f64| Key::new(&diagram, sight, omitted, has_clocks, width - buttons);
+        let key = |width: f64| Key::new(&diagram, sight, omitted.clone(), has_clocks, width - buttons);
         let zoom = match overflow {
             Overflow::Grows => sight.zoom,
             Overflow::Fits | Overflow::Scrolls => {
@@ -213,14 +233,21 @@ impl Sequence {
         };
         let key = key(width / zoom);
         let size = (width / zoom, height / zoom - key.height());
-        let mut frame = Frame::new(&diagram, is_upright, size, overflow, 1);
-        let mut layout = Layout::of(&diagram, &frame);
-        if overflow == Overflow::Fits && layout.rows > 1 {
-            let rows = layout.rows.min(Frame::rows_max(&diagram, size.1));
-            frame = Frame::new(&diagram, is_upright, size, overflow, rows);
-            layout = Layout::of(&diagram, &frame);
-        }
-        Self { diagram, frame, layout, key, zoom, records, limits }
+        let (frame, layout) = arranged(&diagram, is_upright, size, overflow);
+        Self { diagram, frame, layout, key, zoom, records, limits, now: None }
+    }
+
+    /// The whole strip with the names of its lanes and its key.
+    fn complete(&self, sight: &Sight) -> Drawing {
+        let mut drawing = self.draw(sight, f64::MIN..f64::MAX);
+        drawing.over.extend((!self.wraps()).then(|| self.names()));
+        drawing.over.push(super::moved(self.key(), (0.0, self.key_top())));
+        drawing.height = sight.grows.then(|| ((self.key_top() + self.key.height() + 4.0) * self.zoom).ceil());
+        drawing
+    }
+
+    fn has_happened(&self, step: usize) -> bool {
+        self.now.is_none_or(|now| self.diagram.steps[step].at <= now)
     }
 
     /// Whether time runs downwards.

@@ -7,7 +7,7 @@ use super::frame::{HEADING, LARGE, LINE, RADIUS, SMALL, plain_width};
 use super::layout::{Place, heading_width};
 use super::marks::{self, BAR, class};
 use crate::draw::Shape;
-use crate::view::scene::geometry::{LEGIBLE, Point, Rect, direction, distance, width};
+use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, direction, distance, width};
 use crate::view::sequence::{Arrow, ArrowStyle, Divider, Heading, MarkKind, Note, Step};
 use std::ops::Range;
 
@@ -39,7 +39,9 @@ impl Sequence {
         let boxes =
             diagram.headings.iter().enumerate().map(|(index, heading)| (index, heading, self.extent(index)));
         let (mut grounds, mut over) = (Vec::new(), Vec::new());
-        for (index, heading, along) in boxes.filter(|(.., along)| is_seen(along.0, along.1)) {
+        for (index, heading, along) in boxes
+            .filter(|(_, heading, along)| is_seen(along.0, along.1) && self.has_happened(heading.steps.0))
+        {
             let is_chosen = matches!(focus, Focus::Round(own) if own == index);
             // A sliver in the next row would look like a round without a heading.
             let areas = self.frame.areas(along, self.breadth(heading)).enumerate();
@@ -49,7 +51,7 @@ impl Sequence {
             over.extend(places[heading.steps.0].heading.map(|area| self.heading(heading, &area)));
         }
         let mut arrows = Vec::new();
-        for arrow in &diagram.arrows {
+        for arrow in diagram.arrows.iter().filter(|arrow| self.has_happened(arrow.from)) {
             let (from, to) = self.ends(arrow);
             let is_dimmed = match &focus {
                 Focus::Everything => false,
@@ -61,11 +63,15 @@ impl Sequence {
         }
         let (mut dividers, mut marks) = (Vec::new(), Vec::new());
         for (index, (step, place)) in diagram.steps.iter().zip(places).enumerate() {
-            if !is_seen(place.start, place.leave + 300.0) {
+            if !is_seen(place.start, place.leave + 300.0) || !self.has_happened(index) {
                 continue;
             }
             let is_dimmed = matches!(&focus, Focus::Past(past) if !past[index]);
             match step.divider {
+                // Its words stand among the lanes, where arrows would strike them through.
+                Some(divider @ Divider::Violation) if self.frame.is_upright => {
+                    over.push(self.divider(step, place, divider))
+                }
                 Some(divider) => dividers.push(self.divider(step, place, divider)),
                 None => {
                     marks.extend(self.step(step, place).into_iter().map(|shape| dimmed(is_dimmed, shape)))
@@ -73,7 +79,10 @@ impl Sequence {
             }
         }
         over.extend(self.wraps().then(|| self.names()));
-        let layers = [grounds, vec![self.lanes()], dividers, arrows, marks, over];
+        let (callouts, notes) = self.notes();
+        grounds.extend(callouts);
+        over.extend(notes);
+        let layers = [grounds, vec![self.lanes(sight.is_figure)], dividers, arrows, marks, over];
         Drawing {
             zoom: self.zoom,
             under: layers.into_iter().map(|shapes| Shape::group("", shapes)).collect(),
@@ -143,17 +152,19 @@ impl Sequence {
             ((left, area.top() + 11.0), f64::MAX, (left, area.top() + 27.0))
         };
         shapes.push(squeezed("start bold hued", title, LARGE - 0.5, room, &heading.title));
-        shapes.extend(tally.into_iter().flat_map(|tally| marks::bar(tally, second)));
-        let at = (second.0 + if tally.is_some() { BAR + 6.0 } else { 0.0 }, second.1);
-        shapes.extend(
-            (!heading.summary.is_empty())
-                .then(|| text(marks::tally_class(tally), at, SMALL, &heading.summary)),
-        );
+        if self.has_happened(heading.steps.1) && self.now.is_none_or(|now| heading.until <= Some(now)) {
+            shapes.extend(tally.into_iter().flat_map(|tally| marks::bar(tally, second)));
+            let at = (second.0 + if tally.is_some() { BAR + 6.0 } else { 0.0 }, second.1);
+            shapes.extend(
+                (!heading.summary.is_empty())
+                    .then(|| text(marks::tally_class(tally), at, SMALL, &heading.summary)),
+            );
+        }
         Shape::group(format!("hue-{}", heading.hue), shapes)
     }
 
     /// The lanes, with the times in which their nodes lead or are down.
-    fn lanes(&self) -> Shape {
+    fn lanes(&self, is_figure: bool) -> Shape {
         let (frame, layout, mut shapes) = (&self.frame, &self.layout, Vec::new());
         let end = if frame.wraps { frame.row_start(layout.rows) - 0.5 } else { layout.end.max(frame.view) };
         for lane in 0..self.diagram.lanes.len() {
@@ -164,9 +175,15 @@ impl Sequence {
                 frame.segments((frame.start, across), (end, across)).map(way).collect(),
             ));
         }
-        for band in &self.diagram.bands {
+        // A figure has no playhead, so a band that ended before its lane would look like a recovery.
+        let open_end = if is_figure { end } else { layout.end };
+        let past = layout.places.iter().enumerate().filter(|(step, _)| self.has_happened(*step));
+        let present = self.now.map_or(f64::MAX, |_| past.map(|(_, place)| place.leave).fold(0.0, f64::max));
+        for band in
+            self.diagram.bands.iter().filter(|band| band.from.is_none_or(|step| self.has_happened(step)))
+        {
             let from = band.from.map_or(frame.start, |step| layout.places[step].arrive);
-            let until = band.until.map_or(layout.end, |step| layout.places[step].arrive);
+            let until = band.until.map_or(open_end, |step| layout.places[step].arrive).min(present);
             let (half, class) =
                 band.hue.map_or((6.0, "sq-down".to_owned()), |hue| (2.0, format!("sq-leads hue-{hue}")));
             let across = frame.lane(band.lane);
@@ -228,8 +245,14 @@ impl Sequence {
     }
 
     fn arrow(&self, arrow: &Arrow, is_chosen: bool) -> Shape {
-        let ((from, to), step) =
+        let ((from, mut to), mut step) =
             (self.ends(arrow), arrow.to.map(|to| (&self.diagram.steps[to], &self.layout.places[to])));
+        if let Some(now) = self.now
+            && let Some((end, _)) = step.take_if(|(end, _)| end.at > now)
+        {
+            let sent = self.diagram.steps[arrow.from].at;
+            to = along(from, to, (now - sent).as_ms() / (end.at - sent).as_ms());
+        }
         let is_lost = step.is_some_and(|(step, _)| step.is_loss());
         let is_marked = |(step, place): (&Step, &Place)| {
             let is_dot = step
@@ -334,6 +357,7 @@ impl Sequence {
                 let gap = frame.areas((at - 3.0, at + 3.0), ends).map(|area| rect("sq-gap", &area, 0.0));
                 gap.chain([line("sq-cut", at - 3.0), line("sq-cut", at + 3.0)]).collect()
             }
+            Divider::Note(_) => Vec::new(),
             Divider::Fault => vec![line("sq-fault", at)],
             Divider::Violation => vec![line("sq-violation", at)],
         };

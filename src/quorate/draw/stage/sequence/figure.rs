@@ -1,0 +1,336 @@
+//! The sequence diagram of a figure, which has a fixed size and cannot scroll.
+//!
+//! At rest it shows the whole run, or else its best [excerpt](excerpts). While it plays, it uncovers diagrams that
+//! are laid out in advance, page by page, so that nothing moves.
+
+use super::super::{Drawing, Excerpt, Sight};
+use super::frame::Frame;
+use super::key::Key;
+use super::layout::Layout;
+use super::{NARROW, Overflow, Sequence, notes};
+use crate::figure::Figure;
+use crate::model::picture::Body;
+use crate::model::{Lang, NodeSet, Span, Time, said};
+use crate::rounds::Rounds;
+use crate::scenario::{Scenario, Words};
+use crate::sim::{Cluster, FaultKind, Intervention, Kind};
+use crate::view::scene::geometry::Point;
+use crate::view::scene::wording::Wording;
+use crate::view::sequence::excerpts::{self, Feature};
+use crate::view::sequence::{Diagram, Divider, NotePlace, Scope, window};
+use std::ops::Range;
+
+/// The size beyond which a diagram may be zoomed. Up to it, more room shows more of the run.
+const UNZOOMED: Point = (800.0, 280.0);
+/// Up to this many nodes keep their lanes even if they are idle, so that the lanes stay put as the control moves.
+const STEADY_LANES: usize = 5;
+/// The height at which a file stops growing.
+const HEIGHT_MAX: f64 = 2_000.0;
+/// The length of an excerpt is only estimated before it is laid out. These are the greatest estimate that is tried,
+/// relative to the room, and the factor by which that shrinks with each failure.
+const TOLERANCE: (f64, f64) = (1.1, 0.985);
+
+/// Playback aims at a point this far beyond the next event, at a speed that would reach it in so many ms.
+const PACE: (Span, f64) = (Span::ms(2), 650.0);
+
+/// The sequence diagram of one run of a figure.
+pub struct SequenceFigure {
+    rounds: Rounds,
+    records: Range<usize>,
+    /// Whether these records leave out more than the cluster's start and what the writer has excluded.
+    is_excerpt: bool,
+    hide: String,
+    notes: Vec<(NotePlace, Words)>,
+    /// Whether some links are slower than others.
+    has_slow_links: bool,
+    /// The moments that the writer or the sentence asks for.
+    requested: Vec<Feature>,
+    /// The times at which something is drawn, in order.
+    times: Vec<Time>,
+    moment: Time,
+    /// The size, zoom and language of the pages, and those that were needed so far. The first is the one at rest.
+    look: (Point, f64, Lang),
+    pages: Vec<Sequence>,
+}
+
+/// The first record at or after a time.
+fn first_record(run: &dyn Cluster, at: Time) -> usize {
+    at.0.checked_sub(1).map_or(0, |before| run.trace().after(Time(before)))
+}
+
+/// The messages that are hidden by default: where the clients are nodes, those that replicate their servers' log.
+fn internal_messages(words: &Wording) -> String {
+    let has_clients = words.layout.groups.iter().any(|group| group.body == Body::Client);
+    let kinds = words.spec.rounds.iter().flat_map(|table| table.kinds);
+    let requests =
+        kinds.filter(|kind| has_clients && kind.log.is_some()).filter_map(|kind| kind.requests.first());
+    requests.copied().collect::<Vec<_>>().join(",")
+}
+
+impl SequenceFigure {
+    /// Prepares the diagram of a finished run. The figure's sentence is about the time `about`, and the writer may
+    /// have asked it to end `at` a time.
+    #[must_use]
+    pub fn new(
+        figure: &Figure,
+        scenario: &Scenario,
+        run: &dyn Cluster,
+        (about, at): (Time, Option<Time>),
+        excerpt: Excerpt,
+    ) -> Self {
+        let (trace, layout) = (run.trace(), scenario.layout());
+        let words = Wording::new(run, &layout, Lang::En);
+        let is_within = |time: Time| at.is_none_or(|at| time <= at) && excerpt.since <= Some(time);
+        let notes = figure.notes(run).into_iter().filter(|(.., place)| is_within(place.time_of_start(trace)));
+        // A message may still be in flight when the diagram ends.
+        let in_time =
+            |place: NotePlace| NotePlace { at: place.at.min(at.unwrap_or(run.computed())), ..place };
+        let mut notes: Vec<_> = notes.map(|(_, say, place)| (in_time(place), say.clone())).collect();
+        notes.sort_by_cached_key(|(place, _)| place.at.0);
+        let first_note = notes.iter().map(|(place, _)| place.time_of_start(trace)).min();
+        // Of a long run, only the part around the most important moment is read.
+        let middle = trace.after(at.or(first_note).or(excerpt.since).unwrap_or(about));
+        let last = at.map_or(trace.records().len(), |_| middle);
+        let end = window::forward(run, middle, 1.0, last).unwrap_or(last);
+        let since = excerpt.since.map(|since| first_record(run, since).min(end));
+        let records = window::back(run, middle, 1.0).max(since.unwrap_or(0))..end;
+        let mut own = Self {
+            rounds: window::drawn(run, &records, false),
+            is_excerpt: records != (since.unwrap_or(0)..last),
+            records,
+            hide: if excerpt.hide.is_empty() { internal_messages(&words) } else { excerpt.hide.to_owned() },
+            notes,
+            has_slow_links: scenario.sites.len() > 1
+                || run.plan().faults.iter().any(|fault| matches!(fault.kind, FaultKind::Slow { .. })),
+            requested: Vec::new(),
+            times: Vec::new(),
+            moment: about,
+            look: Default::default(),
+            pages: Vec::new(),
+        };
+        let diagram = own.diagram(&words, own.records.clone(), usize::MAX);
+        let steps = &diagram.steps;
+        let is_quiet = |step: &usize| {
+            steps[*step].is_quiet || *step > 0 && steps[step - 1].divider == Some(Divider::Cut)
+        };
+        // The cluster's start is left out if it is over before anything that the writer has staged.
+        let faults = run.plan().faults.iter().map(|fault| fault.from).filter(|from| *from > Time(0));
+        let call = trace.of_kind(Kind::Call).next().map(|(_, call)| call.at());
+        let actions =
+            scenario.interventions.iter().filter(|action| !matches!(action, Intervention::PutOff { .. }));
+        let staged = faults.chain(actions.filter_map(|action| action.at())).chain(call);
+        if let Some(staged) =
+            staged.min().map(|first| first.min(first_note.unwrap_or(first))).filter(|_| since.is_none())
+            && let Some(next) = steps.iter().position(|step| step.at >= staged && step.divider.is_none())
+            && let Some(quiet) = (0..=next).rfind(is_quiet).map(|step| &steps[step])
+        {
+            let notes = own.notes.iter().map(|(place, _)| place.record(trace));
+            own.records.start =
+                own.records.start.max(notes.fold(first_record(run, quiet.at.min(staged)), usize::min));
+        }
+        let drawn = || steps.iter().filter(|step| step.record >= own.records.start);
+        own.times = drawn().map(|step| step.at).collect();
+        own.moment = at.or(own.times.last().copied()).unwrap_or(about);
+        let worth = |is_requested: bool| if is_requested { excerpts::REQUESTED } else { excerpts::WORDS };
+        let subject = drawn().rfind(|step| step.at <= at.unwrap_or(about));
+        own.requested.extend(subject.map(|step| Feature::at(step.record, worth(at.is_some()))));
+        // Without rounds, only the sentence tells which message decides the run.
+        if drawn().all(|step| step.heading.is_none()) {
+            let mut answers = drawn().rev().filter(|step| {
+                step.at <= about && step.mark.as_ref().is_some_and(|mark| !mark.note.text.is_empty())
+            });
+            if let Some(last) = answers.next() {
+                // The same node's previous answer often explains it.
+                let previous = answers.find(|step| step.lane == last.lane);
+                own.requested.push(diagram.feature(last, last, excerpts::OUTCOME));
+                own.requested.extend(previous.map(|from| diagram.feature(from, last, excerpts::OUTCOME / 2)));
+            }
+        }
+        own.requested.push(Feature::at(own.records.start, worth(since.is_some())));
+        own
+    }
+
+    /// The time at which the diagram is complete, and the figure rests.
+    #[must_use]
+    pub const fn moment(&self) -> Time {
+        self.moment
+    }
+
+    /// The time just before the first event, from which the figure plays.
+    #[must_use]
+    pub fn start(&self) -> Time {
+        Time(self.times.first().map_or(0, |first| first.0.saturating_sub(Span::ms(1).0)))
+    }
+
+    /// The playback speed at a time, in simulated ms per ms. It falls towards the next event, so idle time passes quickly.
+    #[must_use]
+    pub fn speed(&self, now: Time) -> f64 {
+        let next = self.times.iter().find(|time| **time > now).map_or(self.moment.max(now), |next| *next);
+        Span(((next - now).0 + PACE.0.0).next_power_of_two()).as_ms() / PACE.1
+    }
+
+    /// Draws it for a file, which cannot play. Increases the height of the sight until all notes have room.
+    pub(in crate::draw) fn draw_all_notes(&mut self, sight: &mut Sight) -> Drawing {
+        loop {
+            let drawing = self.draw(sight);
+            if self.pages[0].diagram.notes.len() == self.notes.len() || sight.size.1 > HEIGHT_MAX * sight.zoom
+            {
+                return drawing;
+            }
+            sight.size.1 = (sight.size.1 * 1.2).round();
+        }
+    }
+
+    /// Draws a moment of the run for which it was made.
+    pub fn draw(&mut self, sight: &Sight) -> Drawing {
+        let words = Wording::new(sight.run, sight.layout, sight.lang);
+        let look = (sight.size, sight.zoom, sight.lang);
+        if self.pages.is_empty() || self.look != look {
+            (self.look, self.pages) =
+                (look, vec![self.best(&words, sight, self.records.clone(), usize::MAX)]);
+        }
+        let now = Some(sight.frame.at).filter(|now| *now < self.moment);
+        let page = now.map_or(0, |now| self.page_at(&words, sight, now));
+        self.pages[page].now = now;
+        let mut drawing = self.pages[page].complete(sight);
+        for (place, say) in &self.notes {
+            let (time, note) = (place.time_of_start(sight.run.trace()).as_ms().round(), say.get(sight.lang));
+            drawing.spoken.push(said!(
+                sight.lang,
+                "Note at {time} ms: {note}",
+                time,
+                note = words.names.authored(note)
+            ));
+        }
+        drawing
+    }
+
+    /// The index of the page for a time. The pages before and after the one at rest follow each other without a gap.
+    fn page_at(&mut self, words: &Wording, sight: &Sight, now: Time) -> usize {
+        let record =
+            sight.run.trace().after(now).min(self.records.end).saturating_sub(1).max(self.records.start);
+        let resting = self.pages[0].records.clone();
+        let mut rest = if record < resting.start {
+            self.records.start..resting.start
+        } else {
+            resting.end..self.records.end
+        };
+        while rest.contains(&record) {
+            let page =
+                self.pages.iter().position(|page| page.records.start == rest.start).unwrap_or_else(|| {
+                    self.pages.push(self.best(words, sight, rest.clone(), 1));
+                    self.pages.len() - 1
+                });
+            rest.start = self.pages[page].records.end;
+            if record < rest.start && !self.pages[page].diagram.steps.is_empty() {
+                return page;
+            }
+        }
+        0
+    }
+
+    /// The best page within some records that begins at one of their first `starts` boundaries.
+    fn best(&self, words: &Wording, sight: &Sight, records: Range<usize>, starts: usize) -> Sequence {
+        let mut whole = self.page(words, sight, records.clone(), sight.size.0 < NARROW);
+        if !whole.fits_across(sight) && !whole.diagram.notes.is_empty() {
+            whole = self.page(words, sight, records.clone(), true);
+        }
+        if whole.fits() || records.is_empty() {
+            return whole;
+        }
+        let Sequence { diagram, frame, .. } = &whole;
+        let strip = Layout::of(diagram, &Frame { wraps: false, ..*frame });
+        let inner = diagram
+            .boundaries(sight.run)
+            .into_iter()
+            .filter(|(record, step)| *record > records.start && *step > 0);
+        let mut boundaries = vec![(records.start, frame.start)];
+        boundaries.extend(inner.map(|(record, step)| (record, strip.places[step].start)));
+        boundaries.push((records.end, strip.end));
+        let features = [diagram.features(sight.run), self.requested.clone()].concat();
+        let (mut room, mut failed) =
+            (frame.row * frame.rows_max as f64 * TOLERANCE.0, Vec::<Range<usize>>::new());
+        for (excerpt, length) in excerpts::ranked(&boundaries, starts, &features, room) {
+            if length <= room
+                && !failed.iter().any(|part| excerpt.start == part.start && part.end <= excerpt.end)
+            {
+                let page = self.page(words, sight, excerpt.clone(), frame.is_upright);
+                if page.fits() {
+                    return page;
+                }
+                failed.push(excerpt);
+                room *= TOLERANCE.1;
+            }
+        }
+        self.page(words, sight, records.start..boundaries[1].0, frame.is_upright)
+    }
+
+    fn diagram(&self, words: &Wording, records: Range<usize>, lanes_max: usize) -> Diagram {
+        let notes = self.notes.iter().map(|(place, say)| (*place, words.names.authored(say.get(words.lang))));
+        let (hide, notes, shown) = (self.hide.as_str(), notes.collect(), NodeSet::EMPTY);
+        let scope = Scope {
+            records,
+            hide,
+            lanes_max,
+            omits_idle: words.run.rule().nodes() > STEADY_LANES,
+            shown,
+            is_exact: false,
+            omits_resent: self.has_slow_links,
+            notes,
+        };
+        Diagram::of(words, &self.rounds, &scope)
+    }
+
+    /// Lays out some records, whether or not they fit.
+    fn page(&self, words: &Wording, sight: &Sight, records: Range<usize>, is_upright: bool) -> Sequence {
+        let (lang, zoom) =
+            (sight.lang, sight.zoom.min(sight.size.0 / UNZOOMED.0).min(sight.size.1 / UNZOOMED.1).max(1.0));
+        let (width, height) = (sight.size.0 / zoom, sight.size.1 / zoom);
+        let mut diagram = self.diagram(words, records.clone(), Frame::lanes_max(is_upright, width, height));
+        diagram.add_times(sight.run, lang, is_upright);
+        if self.has_slow_links && !sight.run.history().operations().is_empty() {
+            diagram.add_round_trips(sight.run, &self.rounds, lang);
+        }
+        let count = diagram.notes.len();
+        notes::wrap(&mut diagram, width, if is_upright { 1 } else { count });
+        let is_cut = records != self.records || self.is_excerpt;
+        let omitted =
+            diagram.steps.first().zip(diagram.steps.last()).filter(|_| is_cut).map(|(first, last)| {
+                let (from, to, all) = (first.at.as_ms().floor(), last.at.as_ms().ceil(), self.notes.len());
+                match count < all {
+                    true => said!(
+                        lang,
+                        "Excerpt: {from}–{to} ms. Notes shown: {count} of {all}.",
+                        from,
+                        to,
+                        count,
+                        all
+                    ),
+                    false => said!(lang, "Excerpt: {from}–{to} ms.", from, to),
+                }
+            });
+        let sight = Sight { excerpt: Excerpt { since: None, hide: &self.hide }, ..*sight };
+        let key = Key::new(&diagram, &sight, omitted, false, width);
+        let (frame, layout) =
+            super::arranged(&diagram, is_upright, (width, height - key.height()), Overflow::Fits);
+        Sequence { diagram, frame, layout, key, zoom, limits: records.clone(), records, now: None }
+    }
+}
+
+impl Sequence {
+    /// Whether all steps have room along time.
+    fn fits(&self) -> bool {
+        match self.frame.is_upright {
+            // The strip ends with a margin, which may be lost.
+            true => self.layout.end - 12.0 <= self.frame.view,
+            false => self.layout.rows <= self.frame.rows_max,
+        }
+    }
+
+    /// Whether the lanes and the row of notes have room.
+    fn fits_across(&self, sight: &Sight) -> bool {
+        self.frame.is_upright
+            || self.key_height() + self.frame.across * self.zoom <= sight.size.1 + 1.0
+                && self.diagram.notes.len() as f64 * notes::WIDTH.0 <= self.frame.view
+    }
+}

@@ -1,0 +1,74 @@
+//! The times in a figure's diagram. It is not to scale, so without them a control could change nothing that is visible.
+
+use super::{ArrowStyle, Colour, Diagram, Divider, Mark, MarkKind, Note, Order};
+use crate::model::{Lang, Span, Time, said};
+use crate::rounds::Rounds;
+use crate::sim::{Cluster, Detail, Intervention, Kind};
+
+fn ms(span: Span) -> f64 {
+    if span < Span::ms(10) { (span.as_ms() * 10.0).round() / 10.0 } else { span.as_ms().round() }
+}
+
+impl Diagram {
+    /// Adds the times of faults and manual actions, and the latency of each request.
+    pub(crate) fn add_times(&mut self, run: &dyn Cluster, lang: Lang, is_upright: bool) {
+        let plan = run.plan();
+        for step in self.steps.iter_mut().filter(|step| step.at > Time(0)) {
+            let time = (step.at.as_ms() * 10.0).round() / 10.0;
+            let timed = |what: &str| said!(lang, "{what} at {time} ms", what, time);
+            if let Some(mark) =
+                step.mark.as_mut().filter(|mark| matches!(mark.kind, MarkKind::Fault(Some(_))))
+            {
+                // The time goes where it does not lengthen the diagram.
+                match is_upright || step.note.is_some() {
+                    true => mark.note.text = timed(&mark.note.text),
+                    false => step.note = Some(Note { text: format!("{time} ms"), colour: Colour::Bad }),
+                }
+                continue;
+            }
+            let Some(note) = &mut step.note else { continue };
+            let is_client = step.divider.is_none() && self.lanes[step.lane].nodes.is_empty();
+            let record = &run.trace().records()[step.record];
+            let is_manual = step.order == Order::All
+                && (is_client || step.heading.is_some())
+                && plan.interventions.iter().any(|action| {
+                    action.at() == Some(step.at)
+                        || !is_client && matches!(action, Intervention::PutOff { .. })
+                });
+            let recovers = step.divider.is_none() && matches!(record.kind, Kind::Boot | Kind::Resume);
+            if let Detail::Return { request, .. } = record.detail()
+                && let Some(place) = run.history().place(request).filter(|_| is_client)
+            {
+                let time = ms(step.at - run.history().operations()[place as usize].called);
+                note.text = said!(lang, "{what} after {time} ms", what = note.text.as_str(), time);
+            } else if is_manual || recovers || step.divider == Some(Divider::Fault) {
+                note.text = timed(&note.text);
+            }
+            // On the lane, it leaves room for the words about what the node does next.
+            if recovers && !is_upright && step.mark.is_none() {
+                step.mark =
+                    step.note.take().map(|note| Mark { kind: MarkKind::Plain, note, event: step.event });
+            }
+        }
+    }
+
+    /// Adds its round-trip time to each vote, and draws the votes in their real order.
+    pub(crate) fn add_round_trips(&mut self, run: &dyn Cluster, rounds: &Rounds, lang: Lang) {
+        let at = |record: usize| run.trace().records()[record].at();
+        for arrow in self.arrows.iter().filter(|arrow| arrow.style == ArrowStyle::Request) {
+            let Some((sent, step)) = arrow.sent.zip(arrow.to.map(|to| &mut self.steps[to])) else { continue };
+            let mut replies = rounds.messages.iter();
+            let reply = replies
+                .find(|reply| reply.request.is_some_and(|request| rounds.messages[request].sent == sent));
+            if let Some(end) =
+                reply.filter(|reply| reply.loss(run.trace()).is_none()).and_then(|reply| reply.end)
+                && let Some(mark) = step.mark.as_mut().filter(|mark| mark.note.text.is_empty())
+                && matches!(mark.kind, MarkKind::Counted | MarkKind::Uncounted)
+                && self.lanes[step.lane].nodes.len() == 1
+            {
+                mark.note.text = said!(lang, "RTT {time} ms", time = ms(at(end) - at(sent)));
+                step.order = Order::All;
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! A figure in the Sequence view shows what decides its run, with the writer's notes.
+
+use super::sequence::{covered, seen, texts_of};
+use quorate::ask::Run;
+use quorate::draw::{Drawing, Excerpt, SequenceFigure};
+use quorate::figure::Figure;
+use quorate::model::{Lang, Time};
+use quorate::scenario::{View, find, from_json, gallery};
+use quorate::sim::Moment;
+
+/// The sizes of the diagram in a column of text and on a phone.
+const SIZES: [(f64, f64); 2] = [(700.0, 271.0), (360.0, 294.0)];
+const TALL: (f64, f64) = (360.0, 900.0);
+
+const COMMIT: &str = r#""protocol": "two-phase-commit", "nodes": 3, "duration": 300, "network": {"delay": 10},
+    "clients": [{"start": 10, "limit": 1, "target": "S2", "asks": "pair", "retry": 3000}],
+    "faults": [{"crash": "S1", "from": 35}]"#;
+const NOTES: &str = r#""story": [{"when": {"message": "Commit"}, "say": "Decided."},
+    {"when": {"message": "Prepare"}, "say": "From here on, S3 may no longer abort on its own, whatever happens."},
+    {"when": {"at": 100}, "say": {"en": "Both wait.", "zh": "两个参与者都在等待。"}}]"#;
+const SPLIT: &str = r#""protocol": "raft", "nodes": 4, "duration": 600, "network": {"delay": 10}, "clients": [],
+    "by_hand": [{"timeout": "S1", "timer": "Election", "at": 20}, {"timeout": "S4", "timer": "Election", "at": 22}],
+    "faults": [{"crash": "S2", "from": 0}]"#;
+const FOLLOWERS: &str = r#""protocol": "primary-backup", "nodes": 3, "settings": {"wait": true}, "duration": 400,
+    "network": {"delay": 10, "clients": 5}, "clients": [{"start": 110, "limit": 1, "target": "S1"}],
+    "faults": [{"slow": {"from": ["S1"], "to": ["S3"], "by": 60}, "from": 0}]"#;
+const LOCK: &str = r#""protocol": "lock-service", "weights": [1, 0, 0, 0], "duration": 1700, "network": {"delay": 10},
+    "settings": {"work": 100, "first-token": 33}, "faults": [{"pause": "S2", "from": 500, "until": 960}],
+    "clients": [{"start": 400, "limit": 1, "target": "S2", "retry": 2000},
+        {"start": 430, "limit": 1, "target": "S3", "retry": 2000}]"#;
+
+fn figure(fields: &str, vary: &str) -> Figure {
+    let scenario = from_json(&format!(r#"{{"version": 1, {fields}}}"#)).expect("a scenario");
+    Figure::new(&scenario, vary, View::Sequence).expect("a figure")
+}
+
+/// The diagram of a value, at rest or while it plays. Its texts must be inside the picture and clear of each other.
+fn drawn(figure: &Figure, index: usize, (size, lang): ((f64, f64), Lang), now: Option<Time>) -> Drawing {
+    let scenario = figure.scenario(index);
+    let run = &mut *Run::of(&scenario).cluster;
+    let about = figure.statement(&scenario, run).at;
+    let mut sequence = SequenceFigure::new(figure, &scenario, run, (about, None), Excerpt::default());
+    let drawing = seen(&scenario, run, Moment::Time(now.unwrap_or(sequence.moment())), |mut sight| {
+        (sight.size, sight.lang, sight.is_figure) = (size, lang, true);
+        sequence.draw(&sight)
+    });
+    let all = texts_of(&drawing.under);
+    assert_eq!(covered(&all), [""; 0], "{} in {size:?}", scenario.id);
+    let outside = all.iter().find(|(_, area)| area[0] < -2.0 || area[2] > size.0 + 2.0 || area[3] > size.1);
+    assert_eq!(outside, None, "{} in {size:?}", scenario.id);
+    drawing
+}
+
+fn prose(drawing: &Drawing) -> String {
+    texts_of(&drawing.under).into_iter().map(|(text, _)| text).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn each_value_shows_its_deciding_round_at_both_widths() {
+    let cases: [(&str, &str, [&[&str]; 2]); 4] = [
+        (
+            COMMIT,
+            "faults[0].from=35,45",
+            [&["crashed", "35 ms", "1 of 2, needs 2 ✗"], &["crashed", "45 ms", "2 of 2 ✓"]],
+        ),
+        (
+            SPLIT,
+            "by_hand[1].at=22,28",
+            [&["2 of 4, needs 3 ✗", "1 of 4, needs 3 ✗", "at 22 ms"], &["at 28 ms"]],
+        ),
+        (
+            FOLLOWERS,
+            "settings.wait=false,true",
+            [&["ok after 10 ms"], &["ok after 30 ms", "2 of 3 ✓", "RTT 80 ms"]],
+        ),
+        (LOCK, "flaws.no-fencing=off,on", [&["has seen token 34"], &["accepts stale token 33", "violated"]]),
+    ];
+    for (fields, vary, values) in cases {
+        for (index, wanted) in values.into_iter().enumerate() {
+            for size in SIZES {
+                let text = prose(&drawn(&figure(fields, vary), index, (size, Lang::En), None));
+                assert!(
+                    wanted.iter().all(|part| text.contains(part)),
+                    "{vary} {wanted:?} in {size:?}: {text}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_long_run_shows_the_message_that_its_sentence_is_about() {
+    let figure = Figure::new(find("lock-service/fencing").expect("a story"), "none", View::Sequence)
+        .expect("a figure");
+    for size in SIZES {
+        let text = prose(&drawn(&figure, 0, (size, Lang::En), None));
+        assert!(
+            text.contains("accepts token 34")
+                && text.contains("has seen token 34")
+                && !text.contains("expired at"),
+            "{size:?}: {text}"
+        );
+    }
+}
+
+#[test]
+fn a_distant_voter_answers_once_and_visibly_later() {
+    let regions = r#""protocol": "raft", "nodes": 3, "leader": "S1", "duration": 800,
+        "sites": {"A": ["S1"], "B": ["S2"], "C": ["S3"]}, "clients": [{"start": 310, "limit": 1, "target": "S1"}],
+        "latencies": [{"between": ["A", "B"], "delay": 12}, {"between": ["A", "C"], "delay": 70}]"#;
+    let drawing = drawn(&figure(regions, "none"), 0, (TALL, Lang::En), None);
+    let all = texts_of(&drawing.under);
+    let top = |text| all.iter().find(|(own, _)| own == text).expect(text).1[1];
+    assert!(top("RTT 24 ms") + 40.0 < top("RTT 140 ms") && top("RTT 24 ms") < top("ok after 26 ms"));
+    assert!(!prose(&drawing).contains("append a"), "{all:?}");
+    assert!(texts_of(&drawing.over).iter().any(|(text, _)| text == "Some retries omitted."));
+}
+
+#[test]
+fn each_note_is_placed_on_its_own_and_only_where_it_holds() {
+    let figure = figure(&format!("{COMMIT}, {NOTES}"), "faults[0].from=15,35,37,70");
+    let shown = [[false; 3], [false, true, true], [false, true, true], [true, true, false]];
+    for (index, shown) in shown.into_iter().enumerate() {
+        for size in [SIZES[0], TALL] {
+            let drawing = drawn(&figure, index, (size, Lang::En), None);
+            for text in [prose(&drawing), drawing.spoken.concat()] {
+                let notes =
+                    ["Decided.", "S3 may no longer abort on its own, whatever happens.", "Both wait."];
+                assert_eq!(notes.map(|note| text.contains(note)), shown, "value {index} in {size:?}: {text}");
+            }
+        }
+    }
+    assert!(prose(&drawn(&figure, 1, (TALL, Lang::Zh), None)).contains("两个参与者都在等待。"));
+}
+
+#[test]
+fn only_a_note_that_appears_at_no_value_is_a_mistake() {
+    let warning = |vary| {
+        let scenario = figure(&format!("{COMMIT}, {NOTES}"), vary).to_check();
+        scenario.story_warning(&*Run::of(&scenario).cluster)
+    };
+    assert_eq!(warning("faults[0].from=35,70"), None);
+    assert!(warning("faults[0].from=15,35").expect("a warning").en.contains("story[0]"));
+}
+
+#[test]
+fn playing_uncovers_the_diagram_in_place_and_then_shows_what_had_no_room() {
+    let at = |size, ms: Option<u64>| drawn(&figure(COMMIT, "none"), 0, (size, Lang::En), ms.map(Time::ms));
+    let (early, rest) = (at(SIZES[0], Some(32)), texts_of(&at(SIZES[0], None).under));
+    assert!(texts_of(&early.under).iter().all(|text| rest.contains(text)));
+    assert_eq!(["Prepare", "crashed", "✗"].map(|part| prose(&early).contains(part)), [true, false, false]);
+    assert!(texts_of(&at(SIZES[1], None).over).iter().any(|(text, _)| text.starts_with("Excerpt")));
+    assert!(prose(&at(SIZES[1], Some(228))).contains("Outcome of T1?"));
+}
+
+#[test]
+fn every_run_of_the_gallery_fits_a_figure() {
+    let alone =
+        gallery().iter().filter(|(_, scenario)| scenario.beside.is_none() && scenario.cluster.is_none());
+    for ((_, scenario), size) in alone.zip(SIZES.into_iter().cycle()) {
+        drawn(&Figure::new(scenario, "none", View::Sequence).expect("a figure"), 0, (size, Lang::En), None);
+    }
+}
