@@ -75,3 +75,17 @@ export function packNpm({ core, dist, commands, homepage, repository }, out) {
     rmSync(staged, { recursive: true });
   }
 }
+
+/**
+ * Gives each page with a preview the absolute addresses that Open Graph requires.
+ * @param {string} folder A copy of the built page and book.
+ * @param {string} homepage The address of the site, with a slash at its end.
+ */
+export function setPublicAddress(folder, homepage) {
+  for (const page of ["", "book/quorums.html", "book/zh/quorums.html"]) {
+    const address = new URL(page, homepage);
+    /** @type {(tag: string, start: string, image: string) => string} */
+    const absolute = (_, start, image) => `<meta property="og:url" content="${address}">${start}${new URL(image, address)}`;
+    edit(join(folder, page || "index.html"), (text) => text.replace(/(<meta property="og:image" content=")([^"]+)/, absolute));
+  }
+}

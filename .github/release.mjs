@@ -7,7 +7,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statS
 import { basename, dirname, join, resolve } from "node:path";
 import { GALLERY } from "../tests/browser/support/digests.mjs";
 import { writeLicences } from "../xtask/licences.mjs";
-import { copyPage, edit, packNpm } from "./packages.mjs";
+import { copyPage, edit, packNpm, setPublicAddress } from "./packages.mjs";
 
 const OUT = "target/out";
 const PAGE = "page.tar.gz";
@@ -108,9 +108,7 @@ function site() {
   for (const folder of [fresh("site"), fresh("site/1")]) {
     cpSync("dist", folder, { recursive: true });
     cpSync("www/scenario.schema.json", join(folder, "scenario.schema.json"));
-    // Most services that show a preview need the picture's absolute address.
-    const home = process.env.QUORATE_SITE?.replace(/\/?$/, "/") ?? "";
-    writeFileSync(join(folder, "index.html"), read("dist/index.html").replace('content="preview.png"', `content="${home}preview.png"`));
+    if (process.env.QUORATE_SITE) setPublicAddress(folder, homepage());
   }
 }
 

@@ -24,8 +24,9 @@ function isDark() {
 
 function connectButtons() {
   const [contents, dark] = [part("contents"), part("dark")];
-  contents.onclick = () => contents.setAttribute("aria-expanded", document.body.classList.toggle("contents"));
-  part("print").onclick = () => print();
+  // The essay has neither of these two buttons.
+  contents?.addEventListener("click", () => contents.setAttribute("aria-expanded", document.body.classList.toggle("contents")));
+  part("print")?.addEventListener("click", () => print());
   dark.setAttribute("aria-pressed", isDark());
   dark.onclick = () => {
     look.theme = isDark() ? "light" : "dark";
