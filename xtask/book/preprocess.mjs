@@ -31,7 +31,7 @@ const PIECE = new RegExp(
   "gm",
 );
 
-const attributes = (text) => Object.fromEntries([...text.matchAll(/(\w+)=(?:"([^"]*)"|'([^']*)'|(\S+))|\blive\b/g)].map(([flag, name = flag, ...values]) => [name, values.join("")]));
+const attributes = (text) => Object.fromEntries([...text.matchAll(/(\w+)=(?:"([^"]*)"|'([^']*)'|(\S+))|\b(?:autoplay|fit|live)\b/g)].map(([flag, name = flag, ...values]) => [name, values.join("")]));
 const read = (file) => readFileSync(file, "utf8").trim();
 
 /** A link to a file of the repository. Only a build on GitHub knows where that is published. */

@@ -4,7 +4,9 @@ import { readFileSync } from "node:fs";
 import { frameOf, run, test } from "../../support/article.mjs";
 import { expect } from "../../support/page.mjs";
 
-const scenario = (name) => readFileSync(new URL(`../../../../docs/book/runs/quorums/${name}.json`, import.meta.url), "utf8");
+const written = (name) => readFileSync(new URL(`../../../../docs/book/runs/quorums/${name}.json`, import.meta.url), "utf8");
+/** Without the essay's words, a figure shows its default sentences. */
+const scenario = (name) => JSON.stringify({ ...JSON.parse(written(name)), captions: undefined, story: undefined });
 const figure = (name, attributes) => `<quorate-run ${attributes}><script type="application/json">${scenario(name)}</script></quorate-run>`;
 const SITES = figure("two-sites", 'vary="weights[0]=0..3" label="Votes <b>"');
 const head = `<meta name="viewport" content="width=device-width"><style>:root { color-scheme: light dark } body { max-width: 700px }</style>`;
@@ -64,7 +66,7 @@ test("a figure without a control plays up to its moment", async ({ page, article
   await frameOf(page).getByRole("button", { name: "Play" }).click();
   await expect(frameOf(page).getByRole("button", { name: "Pause" })).toBeVisible();
   await expect.poll(() => run(page).evaluate((run) => [run.paused, run.currentTime])).toEqual([true, 0.002]);
-  await expect(sentence(page)).toHaveText("The acknowledged write “a” is lost.");
+  await expect(sentence(page)).toHaveText("The acknowledged write “a” is lost, because S2 takes over without it.");
 });
 
 test("a long range starts at the scenario's own value", async ({ page, article }) => {

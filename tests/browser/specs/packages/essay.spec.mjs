@@ -1,0 +1,154 @@
+// The essay "Why quorums work": its figures, and its page in the built book.
+
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { setPublicAddress } from "../../../../.github/packages.mjs";
+import { frameOf, run, test } from "../../support/article.mjs";
+import { expect } from "../../support/page.mjs";
+import { DIST } from "../../support/server.mjs";
+
+const BOOK = fileURLToPath(new URL("../../../../docs/book/", import.meta.url));
+const FULL = { tag: "@full" };
+const PHONE = { width: 360, height: 740 };
+/** About one digit of a label, which is all that two neighbouring values may differ in. */
+const STEP_PIXELS_MIN = 15;
+/** The two ends of a control must differ in more than a label. */
+const RANGE_PIXELS_MIN = 1000;
+
+const figuresIn = (lang) => readFileSync(join(BOOK, lang, "quorums.md"), "utf8").match(/<quorate-run .*vary=.*/g);
+const ready = (frame) => expect(frame.locator("main.figure")).toHaveAttribute("aria-busy", "false");
+
+/** Shows one figure, with the size that it has in the essay. */
+function show(article, figure) {
+  const head = `<link rel="stylesheet" href="theme/css/general.css">`;
+  return article(`<div class="essay"><main><figure>${figure}</figure></main></div>`, { head, folder: BOOK });
+}
+
+/** A screenshot of the diagram alone, once it has stopped changing. */
+async function diagram(frame) {
+  await ready(frame);
+  const shots = [];
+  while (shots.length < 2 || shots.at(-1) !== shots.at(-2)) shots.push((await frame.locator(".figure-picture").screenshot()).toString("base64"));
+  return shots.at(-1);
+}
+
+/** Counts the pixels that clearly differ between two screenshots. Runs in the browser. */
+async function changedPixels(shots) {
+  const [one, other] = await Promise.all(shots.map(async (shot) => {
+    const image = await createImageBitmap(await (await fetch(`data:image/png;base64,${shot}`)).blob());
+    const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
+    context.drawImage(image, 0, 0);
+    return context.getImageData(0, 0, image.width, image.height).data;
+  }));
+  const differs = (index) => Math.abs(one[index] - other[index]) > 32;
+  return one.filter((_, index) => index % 4 === 0 && [index, index + 1, index + 2].some(differs)).length;
+}
+
+test("both languages have the same figures", () => {
+  const unlabelled = (lang) => figuresIn(lang).map((figure) => figure.replace(/label="[^"]*"/, ""));
+  expect(unlabelled("zh")).toEqual(unlabelled("en"));
+});
+
+for (const [width, details] of [[PHONE.width, {}], [732, FULL]]) {
+  for (const figure of figuresIn("en")) {
+    test(`each step of the control changes the diagram at ${width} px: ${figure.match(/[\w-]+\.json/)}`, details, async ({ page, article }) => {
+      // Playback must not pass for an effect of the control.
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await page.setViewportSize({ width, height: 1000 });
+      await show(article, figure);
+      const frame = frameOf(page);
+      await ready(frame);
+      const control = frame.getByRole("slider").or(frame.getByRole("switch"));
+      const last = await control.getAttribute("max");
+      if (last) await control.press("Home");
+      const first = await diagram(frame);
+      let before = first;
+      // A range of times is tried every 10 ms.
+      const stride = Number(last) > 10 ? 10 : 1;
+      for (let step = stride; step <= Number(last ?? 1); step += stride) {
+        await (last ? control.fill(`${step}`) : control.press("Space"));
+        const after = await diagram(frame);
+        expect(await page.evaluate(changedPixels, [before, after]), `step ${step}`).toBeGreaterThan(STEP_PIXELS_MIN);
+        before = after;
+      }
+      expect(await page.evaluate(changedPixels, [first, before])).toBeGreaterThan(RANGE_PIXELS_MIN);
+    });
+  }
+}
+
+test("the right quorum size is labelled on a phone", async ({ page, article }) => {
+  await page.setViewportSize(PHONE);
+  await show(article, figuresIn("en").find((figure) => figure.includes("two-histories")));
+  await expect(frameOf(page).locator(".figure-control").getByText("works", { exact: true }).filter({ visible: true })).toHaveCount(1);
+});
+
+for (const [folder, title, manual, other] of [["book/", "Why quorums work", "Manual", "book/zh/"], ["book/zh/", "法定人数为什么有效", "手册", "book/"]]) {
+  test(`${folder}quorums.html is a page of its own, with a preview`, FULL, async ({ page, baseURL }, info) => {
+    const site = info.outputPath("site");
+    cpSync(DIST, site, { recursive: true });
+    setPublicAddress(site, baseURL);
+    await page.route("**/quorums.html", (route) => route.fulfill({ path: join(site, folder, "quorums.html") }));
+    await page.goto(`${folder}quorums.html`);
+    const meta = (name) => page.locator(`meta[property="${name}"], meta[name="${name}"]`).getAttribute("content");
+    expect([await page.title(), await meta("og:title"), await page.locator("h1").textContent()]).toEqual([title, title, title]);
+    expect(await meta("description")).toMatch(/split brain|脑裂/);
+    expect(await meta("og:description")).toBe(await meta("description"));
+    expect([await meta("og:url"), await meta("og:image")]).toEqual([page.url(), `${baseURL}${folder}quorums.png`]);
+    const png = await (await page.request.get(await meta("og:image"))).body();
+    expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630]);
+
+    await expect(page.locator("nav")).toHaveCount(0);
+    await expect(page.locator("#book-language")).toHaveJSProperty("href", `${baseURL}${other}quorums.html`);
+    await page.getByRole("link", { name: manual }).click();
+    await expect(page.locator("#mdbook-sidebar").getByRole("link", { name: title })).toBeVisible();
+  });
+}
+
+for (const viewport of [PHONE, { width: 1366, height: 660 }]) {
+  test(`the first screen at ${viewport.width} px has a running cluster that survives two crashes`, FULL, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await page.setViewportSize(viewport);
+    await page.goto("book/quorums.html", { waitUntil: "domcontentloaded" });
+    const layout = () => page.evaluate(() => [document.body.scrollWidth, document.body.scrollHeight]);
+    const [, height] = await layout();
+    const frame = frameOf(page);
+    await expect(run(page)).toHaveJSProperty("paused", false);
+    for (const name of ["S1", "S2", "S3", "S4", "S5"]) await expect(frame.getByRole("button", { name: `${name},` })).toBeInViewport();
+    for (const [name, status] of [["S2", /writes succeed.*S2 is down/], ["S1", /writes succeed.*S1 and S2 are down/], ["S3", /no quorum/i]]) {
+      await frame.getByRole("button", { name: `${name},` }).click();
+      await frame.getByRole("dialog").getByRole("button", { name: "Crash" }).click();
+      await expect(frame.locator(".status")).toContainText(status);
+    }
+    expect(await layout()).toEqual([viewport.width, height]);
+  });
+}
+
+test("a figure plays with its captions when the reader reaches it", FULL, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto("book/quorums.html");
+  // Just below the screen, the figure loads but waits.
+  await run(page, 1).evaluate((run) => scrollBy(0, run.getBoundingClientRect().top - innerHeight - 20));
+  await expect.poll(() => run(page, 1).evaluate((run) => run.duration)).toBeGreaterThan(0);
+  await expect(run(page, 1)).toHaveJSProperty("paused", true);
+  const sentence = frameOf(page, 1).locator(".figure-sentence");
+  await sentence.evaluate((element) => {
+    window.shown = [];
+    new MutationObserver(() => window.shown.push(element.textContent)).observe(element, { subtree: true, childList: true, characterData: true });
+  });
+  await run(page, 1).scrollIntoViewIfNeeded();
+  await expect.poll(() => sentence.evaluate(() => window.shown)).toEqual(expect.arrayContaining(["S1 stores each write, and then replies.", "S1 crashes."]));
+  await expect(sentence).toContainText("no other server can take “c”");
+  await expect(run(page, 1)).toHaveJSProperty("paused", true);
+});
+
+test("nothing plays by itself if motion is reduced", FULL, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.addInitScript(() => addEventListener("play", () => (window.hasPlayed = true), true));
+  await page.goto("book/quorums.html");
+  await expect(frameOf(page).getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await run(page, 1).scrollIntoViewIfNeeded();
+  await diagram(frameOf(page, 1));
+  await expect(frameOf(page, 1).locator(".figure-sentence")).toContainText("no other server can take “c”");
+  expect(await page.evaluate(() => window.hasPlayed)).toBeUndefined();
+});
