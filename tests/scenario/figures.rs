@@ -8,22 +8,25 @@ use quorate::scenario::{Parameter, Scenario, View, find, from_json, gallery};
 use quorate::sweep::{Axis, RangeSearch, Sweep};
 use quorate::verdict::Outcome;
 
+/// A scenario of the book without its captions, so that its outcomes have their computed labels.
 fn of_book(name: &str) -> Scenario {
     let path = format!("{}/docs/book/runs/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    from_json(&std::fs::read_to_string(path).expect("a file")).expect("a scenario")
+    let mut scenario = from_json(&std::fs::read_to_string(path).expect("a file")).expect("a scenario");
+    scenario.captions.clear();
+    scenario
 }
 
-fn statement(figure: &Figure, index: usize) -> Statement {
+pub(super) fn statement(figure: &Figure, index: usize) -> Statement {
     let scenario = figure.scenario(index);
     figure.statement(&scenario, &*Run::of(&scenario).cluster)
 }
 
-fn bar(figure: &Figure) -> Vec<BarRange> {
+pub(super) fn bar(figure: &Figure) -> Vec<BarRange> {
     let mut search = BarSearch::new(figure);
     std::iter::repeat_with(|| search.advance()).flatten().next().expect("it ends")
 }
 
-/// The book's text also describes the values that its figures do not start with, which no claim can check.
+/// The book's text also describes the values that its figures do not start with.
 #[test]
 fn the_figures_of_the_book_have_the_outcomes_that_it_describes() {
     for (name, vary, expected) in [

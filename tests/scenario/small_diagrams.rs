@@ -209,3 +209,73 @@ fn a_request_has_no_arrow_after_its_node_has_crashed() {
         });
     }
 }
+
+#[test]
+fn a_figure_of_quorums_draws_the_faults_and_no_node_moves_on_a_tap() {
+    let quorums = |sight: &mut Sight| sight.view = View::Quorums;
+    let zone = json!({"nodes": 3, "sites": {"East": ["S1", "S2"], "West": ["S3"]}, "faults": [{"crash": "East", "from": 600}]});
+    assert_says(&read("raft", zone), quorums, &["down", "no quorum"], &["may crash"]);
+    let heavy = read("raft", json!({"weights": [4, 1, 1, 1, 1]}));
+    draw(
+        &heavy,
+        |sight| (sight.view, sight.size.1) = (View::Quorums, 180.0),
+        |stage, sight, _| {
+            let areas = |stage: &Stage| {
+                Vec::from_iter(heavy.nodes().filter_map(|node| stage.area(sight, Target::Node(node))))
+            };
+            assert!(areas(stage)[0][2] > 1.9 * areas(stage)[1][2], "four votes have four times the area");
+            for bits in 1..32 {
+                let (mut tapped, mut other) = (*sight, Stage::default());
+                tapped.down = quorate::model::NodeSet::from_bits(bits);
+                other.set(&tapped);
+                assert_eq!(areas(&other), areas(stage));
+            }
+        },
+    );
+}
+
+#[test]
+fn a_byzantine_node_is_shown_only_if_it_is_tolerated() {
+    let quorums = |sight: &mut Sight| sight.view = View::Quorums;
+    assert_says(&read("pbft", json!({"nodes": 3})), quorums, &[], &["Byzantine"]);
+    for nodes in [4, 7, 10] {
+        assert_says(
+            &read("pbft", json!({"nodes": nodes})),
+            quorums,
+            &["Byzantine", "honest", "in both"],
+            &[],
+        );
+    }
+}
+
+#[test]
+fn a_split_brain_is_not_green_and_logs_have_no_empty_entries() {
+    let split = read(
+        "raft",
+        json!({"thresholds": {"elect": 2, "commit": 2}, "leader": "S1", "clients": [{"limit": 1, "reads": 0}],
+        "faults": [{"partition": [["S1", "S2"]], "from": 500}]}),
+    );
+    draw(
+        &split,
+        |_| (),
+        |stage, sight, _| {
+            assert_eq!(format!("{:?}", stage.still(sight)).matches("sc-side failed").count(), 2);
+        },
+    );
+    assert_says(
+        &read("raft", json!({"nodes": 3, "clients": [{"limit": 2, "reads": 0}]})),
+        |_| (),
+        &["committed"],
+        &["∅"],
+    );
+}
+
+#[test]
+fn a_figure_keeps_every_latency_of_three_sites_and_the_token_of_a_lock() {
+    let link = |one, other, delay| json!({"between": [one, other], "delay": delay});
+    let regions = json!({"nodes": 3, "leader": "S1", "sites": {"A": ["S1"], "B": ["S2"], "C": ["S3"]},
+        "latencies": [link("A", "B", 30), link("A", "C", 38), link("B", "C", 62)], "clients": [{"limit": 1, "target": "A"}]});
+    assert_says(&read("raft", regions), |_| (), &["30 ms", "38 ms", "62 ms"], &[]);
+    let lock = quorate::scenario::find("lock-service/no-fencing").expect("a story");
+    assert_says(lock, |_| (), &["highest", "34"], &[]);
+}

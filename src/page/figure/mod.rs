@@ -2,7 +2,9 @@
 
 quorate::model::translations!(crate::figure);
 
+mod bar;
 mod control;
+mod quorums;
 mod state;
 
 pub(crate) use state::{open, play, without_value};
@@ -11,10 +13,12 @@ use crate::controls::icons::{Icon, icon};
 use crate::host::asked::View;
 use crate::host::{ByAddress, PanelProps, links};
 use crate::platform::dom;
+use crate::platform::visibility::in_sight;
 use crate::stage::Stage;
 use crate::timeline::glance::Glance;
 use crate::words;
-use control::{Slider, label, use_bar};
+use bar::use_bar;
+use control::{Picker, has_slider, label};
 use quorate::model::said;
 use quorate::session::{Action, Session};
 use state::State;
@@ -47,19 +51,40 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
         });
     }
     let statement = state.statement(&host);
+    // The sentence comes last, so the whole figure has scrolled into view when it has.
+    let foot = use_node_ref();
+    {
+        let (state, host, foot) = (Rc::clone(&state), host.clone(), foot.clone());
+        use_effect_with(statement.is_some() && state.awaits_reader.get(), move |is_due| {
+            let watch = foot
+                .cast()
+                .filter(|_| *is_due)
+                .and_then(|foot| in_sight(&foot, move || state.autoplay(&host)));
+            move || drop(watch)
+        });
+    }
     let (scenario, at, is_playing, caption) = host.read(|session| {
-        let told = session
-            .telling(lang)
-            .filter(|telling| telling.stop.said.beat().is_some() && telling.stop.at <= session.frame().at);
+        let told = session.telling(lang).filter(|telling| {
+            (telling.stop.said.beat().is_some() || state.is_autoplay && session.scenario().story.is_empty())
+                && telling.stop.at <= session.frame().at
+        });
         let caption = told.map(|telling| host.named(&telling.caption.text));
         (Rc::clone(session.scenario()), session.frame().at, session.playback().playing, caption)
     });
     let link = use_memo(ByAddress(Rc::clone(&scenario)), |_| {
         host.read(|session| links::link_to_open(&host, session))
     });
+    let (tapping, of_picture) = quorums::tapping(&state, &host, lang).unzip();
+    // The figure's own sentence is only true of its own picture.
+    let is_tapped = state.taps.get() != quorums::Taps::default();
+    let statement = statement.map(|own| of_picture.filter(|_| is_tapped || at != own.at).unwrap_or(own));
     let is_on_the_way = is_playing || statement.as_ref().is_some_and(|statement| at < statement.at);
     let (sentence, tone) = match (&statement, caption.filter(|_| is_on_the_way)) {
         (_, Some(caption)) => (caption, ""),
+        // The picture does not show this yet.
+        (Some(statement), None) if at < statement.at && !statement.sentence.get(lang).is_empty() => {
+            (said!(lang, "Outcome: {sentence}", sentence = statement.sentence.get(lang)), "")
+        }
         (Some(statement), None) => (statement.sentence.get(lang).to_owned(), statement.tone),
         (None, None) => (said!(lang, "Simulating…"), ""),
     };
@@ -69,16 +94,18 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
     };
     let play = if is_playing { said!(lang, "Pause") } else { said!(lang, "Play") };
     let control = state.figure.control().map(|control| {
-        let (label, value) = (label(&host, control, &scenario, lang), control.text(state.index(), lang));
-        let slider = html! { <Slider panel={panel.clone()} state={ByAddress(Rc::clone(&state))} ranges={ranges.clone()} /> };
-        (html! { <><label for="figure-value">{ label }</label>{ " " }<b aria-hidden="true">{ value }</b></> }, slider)
+        let label = label(&host, control, &scenario, lang);
+        let value = has_slider(&state.figure).then(|| state.figure.value_text(state.index(), lang));
+        let picker = html! { <Picker panel={panel.clone()} state={ByAddress(Rc::clone(&state))} ranges={ranges.clone()} /> };
+        (html! { <><label id="figure-label" for="figure-value">{ label }</label>{ " " }<b aria-hidden="true">{ for value }</b></> }, picker)
     });
-    let (label, slider) = control.unzip();
+    let (label, picker) = control.unzip();
     let whole = words::EMBED_WHOLE.get(lang);
     html! {
         <main class="figure" aria-busy={(statement.is_none() || ranges.is_none()).to_string()} data-trace={trace.clone()}>
             <div class="figure-picture">
-                if state.view != View::Lanes { <Stage host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_overlap()} /> }
+                if state.view != View::Lanes { <Stage host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_overlap()} tapping={tapping.clone()} /> }
+                if let Some(tapping) = &tapping { <p class={classes!("figure-hint", (!tapping.toggled.is_empty()).then_some("is-tapped"))} aria-hidden="true">{ &tapping.hint }</p> }
                 if matches!(state.view, View::Lanes | View::Split) { <Glance panel={panel.clone()} movable=false has_strip=false /> }
             </div>
             <div class="figure-row">
@@ -92,8 +119,16 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
                     { said!(lang, "Open") }{ " ↗" }
                 </a>
             </div>
-            <div>{ for slider }</div>
-            <p class={classes!("figure-sentence", tone)} role="status">{ sentence }</p>
+            <div>{ for picker }</div>
+            <p
+                class={classes!("figure-sentence", tone, (!state.is_autoplay && tapping.is_none() && !state.figure.has_sentences()).then_some("is-unused"))}
+                ref={foot}
+                role="status"
+                // Captions that the reader has not asked for must not interrupt a screen reader.
+                aria-live={(state.is_autoplay && is_playing).then_some("off")}
+            >
+                { sentence }
+            </p>
             <div>{ children.clone() }</div>
         </main>
     }

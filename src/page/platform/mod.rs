@@ -4,4 +4,5 @@ pub(crate) mod dom;
 pub(crate) mod files;
 pub(crate) mod interpreter;
 pub(crate) mod parts;
+pub(crate) mod visibility;
 pub(crate) mod worker;

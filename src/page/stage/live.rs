@@ -1,7 +1,7 @@
 //! The state of a stage between two renders. It paints each frame, and notices when Yew has to render again.
 
-use super::StageProps;
 use super::sentence::Sentence;
+use super::{StageProps, Tapping};
 use crate::canvas::brush::Brush;
 use crate::canvas::palette::Palette;
 use crate::canvas::surface::Surface;
@@ -42,6 +42,7 @@ pub(super) struct Live {
     pub(super) has_logs_beside: bool,
     is_figure: bool,
     shows_overlap: bool,
+    pub(super) tapping: Option<Tapping>,
     is_presented: bool,
     /// Whether the story that was opened narrates votes. The diagram keeps them after an edit.
     narrates_votes: bool,
@@ -182,6 +183,9 @@ impl Live {
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
         (sight.down, sight.clocks, sight.excerpt) = (self.down, self.clocks, self.excerpt);
         (sight.is_figure, sight.shows_overlap) = (self.is_figure, self.shows_overlap);
+        if let Some(tapping) = &self.tapping {
+            (sight.down, sight.picks) = (tapping.toggled, tapping.picks);
+        }
         sight.shows_heartbeats = session.is_live();
         sight.shows_voters |= self.is_presented || self.narrates_votes;
         sight.has_steppers =
@@ -209,6 +213,15 @@ impl Live {
             self.stage = Stage::default();
         }
         let is_drawn = self.size.0 > 0.0 && self.size.1 > 0.0 && !self.has_strip();
+        if is_drawn && self.view == View::Sequence {
+            let drawing = host
+                .state::<super::FigurePainter>()
+                .0
+                .borrow()
+                .as_ref()
+                .map(|draw| draw(&self.sight(session)));
+            return drawing.is_some_and(|drawing| self.stage.show(drawing));
+        }
         let is_new = is_drawn && self.stage.set(&self.sight(session));
         is_new | (!self.told && self.sentence.follow(host, session, self.side, self.lang))
     }

@@ -23,7 +23,7 @@ use crate::platform::dom;
 use live::Live;
 pub(crate) use live::has_weights;
 use pointer::Pointer;
-use quorate::draw::Target;
+use quorate::draw::{Drawing, Sight, Target, Thing};
 use quorate::model::{Lang, NodeId, NodeSet};
 use quorate::scenario::{Parameter, View};
 use quorate::session::{Action, Selection, Session, Side};
@@ -59,9 +59,23 @@ pub(crate) struct StageProps {
     /// Whether that figure is about the overlap of two quorums.
     #[prop_or_default]
     pub(crate) shows_overlap: bool,
+    /// What the reader of that figure can tap.
+    #[prop_or_default]
+    pub(crate) tapping: Option<Tapping>,
     /// The playback buttons, if they stand in the bar below the diagram.
     #[prop_or_default]
     pub(crate) controls: Option<Html>,
+}
+
+/// The reader's part in a Quorums figure.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Tapping {
+    /// The nodes that were taken down or brought back.
+    pub(crate) toggled: NodeSet,
+    /// The nodes that were toggled in each group, if the reader picks two groups instead.
+    pub(crate) picks: Option<[NodeSet; 2]>,
+    pub(crate) hint: String,
+    pub(crate) on_tap: Callback<Target>,
 }
 
 /// The voters and the hue of the round that is selected in the Sequence view, for the votes bar.
@@ -75,6 +89,12 @@ pub(crate) struct WantedRound(pub(crate) Cell<Option<usize>>);
 /// The height that an embedded Sequence view needs to show its whole exchange, in px.
 #[derive(Default)]
 pub(crate) struct WantedHeight(pub(crate) Cell<i32>);
+
+/// Draws the Sequence view of a figure, once its run is computed.
+#[derive(Default)]
+pub(crate) struct FigurePainter(pub(crate) RefCell<Option<Box<Painter>>>);
+
+type Painter = dyn Fn(&Sight) -> Drawing;
 
 /// An open menu.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,6 +114,13 @@ struct Hands {
 
 impl Hands {
     fn act(&self, deed: Deed) {
+        let on_tap = self.live.borrow().tapping.as_ref().map(|tapping| tapping.on_tap.clone());
+        if let Some(on_tap) = on_tap {
+            if let Deed::Tap(target, _) = deed {
+                on_tap.emit(target);
+            }
+            return;
+        }
         let (host, side) = (&self.host, self.live.borrow().side);
         host.act(Action::Look(side));
         match deed {
@@ -209,6 +236,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let (chosen, area, is_fresh, is_playing, reply) = host.read(|session| {
         let mut live = live.borrow_mut();
         (live.has_votes, live.has_logs_beside) = (props.has_votes, props.has_logs_beside);
+        live.tapping.clone_from(&props.tapping);
         live.follow(host, session, (width, height), letters, lang);
         let chosen = match live.selection(session) {
             Selection::Node(node) if live.view == View::Scene => Some(Target::Node(node)),
@@ -294,8 +322,17 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     // Messages cannot be aimed at while they come and go.
     let things =
         drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, Target::Message(_)));
-    // A screen reader does not reach the things of a figure, so it gets their names as text.
-    let spoken = things.clone().filter(|_| props.is_figure).map(|thing| &thing.name).chain(&drawing.spoken);
+    // A screen reader gets the names of the things that it cannot reach as text.
+    let is_inert = props.is_figure && props.tapping.is_none();
+    let is_left_out =
+        |thing: &&Thing| props.tapping.is_some() && matches!(thing.target, Target::Wall | Target::Link(..));
+    let spoken = things
+        .clone()
+        .filter(|thing| is_inert || is_left_out(thing))
+        .map(|thing| &thing.name)
+        .chain(&drawing.spoken);
+    let things = things.filter(|thing| !is_left_out(thing));
+    let label = props.tapping.as_ref().map_or(words::NODES.get(lang), |tapping| &tapping.hint).to_owned();
     let zoom = drawing.zoom.max(0.01);
     let view_box = format!("0 0 {:.2} {:.2}", width / zoom, height / zoom);
     let is_scene = live.view == View::Scene;
@@ -306,7 +343,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <div
                     {class}
                     ref={field}
-                    inert={props.is_figure || sequence.is_some()}
+                    inert={is_inert || sequence.is_some()}
                     onpointerdown={pointer.down.clone()}
                     onpointermove={pointer.moved.clone()}
                     onpointerup={pointer.up.clone()}
@@ -317,8 +354,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 >
                     <svg class="pic-under" viewBox={view_box.clone()} aria-hidden="true"><Layers shapes={drawing.under.clone()} /></svg>
                     <canvas class="pic-flights" ref={live.canvas.clone()} aria-hidden="true"></canvas>
-                    <svg class="pic-nodes" viewBox={view_box} role="group" aria-label={words::NODES.get(lang)}>
-                        <Things things={things.cloned().collect::<Vec<_>>()} {chosen} {on_deed} />
+                    <svg class="pic-nodes" viewBox={view_box} role="group" aria-label={label}>
+                        <Things things={things.cloned().collect::<Vec<_>>()} {chosen} can_choose={!props.is_figure} {on_deed} />
                         <g aria-hidden="true"><Layers shapes={drawing.over.clone()} /></g>
                     </svg>
                     <svg class="pic-guides" aria-hidden="true"><path ref={pointer.guide.clone()} /></svg>

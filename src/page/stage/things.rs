@@ -44,6 +44,9 @@ fn Layer(props: &LayerProps) -> Html {
 pub(super) struct ThingsProps {
     pub(super) things: Vec<Thing>,
     pub(super) chosen: Option<Target>,
+    /// Whether a tap selects a thing.
+    #[prop_or(true)]
+    pub(super) can_choose: bool,
     /// The thing at which Tab stops while none is chosen; by default the first.
     #[prop_or_default]
     pub(super) stop: Option<Target>,
@@ -52,16 +55,16 @@ pub(super) struct ThingsProps {
 
 #[component]
 pub(super) fn Things(props: &ThingsProps) -> Html {
-    let ThingsProps { things, chosen, stop, on_deed } = props;
+    let ThingsProps { things, chosen, can_choose, stop, on_deed } = props;
     let are_few = things.iter().filter(|thing| matches!(thing.target, Target::Node(_))).count() <= STOPS_MAX;
     let find = |target: Option<Target>| things.iter().position(|thing| Some(thing.target) == target);
     let first = find(*chosen).or(find(*stop)).unwrap_or(0);
     let buttons = things.iter().enumerate().map(|(place, thing)| {
-        let is_body = matches!(thing.target, Target::Node(_) | Target::Client(_) | Target::Site(_));
+        let is_body = matches!(thing.target, Target::Node(_) | Target::Client(_) | Target::Site(_) | Target::Member(..));
         let is_stop = thing.target == Target::Wall || is_body && are_few || first == place;
         // The things of a sequence diagram shift as it scrolls, and must keep the focus.
         let key = attribute(&thing.shape, "data-key").unwrap_or_else(|| place.to_string());
-        html! { <Button {key} thing={thing.clone()} is_chosen={*chosen == Some(thing.target)} {is_stop} {on_deed} /> }
+        html! { <Button {key} thing={thing.clone()} is_chosen={can_choose.then_some(*chosen == Some(thing.target))} {is_stop} {on_deed} /> }
     });
     html! { <g>{ for buttons }</g> }
 }
@@ -105,7 +108,7 @@ fn collect_texts<'a>(shape: &'a Shape, texts: &mut Vec<&'a Shape>) {
 #[derive(PartialEq, Properties)]
 struct ButtonProps {
     thing: Thing,
-    is_chosen: bool,
+    is_chosen: Option<bool>,
     is_stop: bool,
     on_deed: Callback<Deed>,
 }
@@ -145,14 +148,15 @@ fn Button(props: &ButtonProps) -> Html {
     let is_toggle = matches!(target, Target::Node(_) | Target::Round(_) | Target::Step(_));
     html! {
         <g
-            class={classes!(shape.class.to_string(), is_chosen.then_some("chosen"))}
+            class={classes!(shape.class.to_string(), (*is_chosen == Some(true)).then_some("chosen"))}
             transform={attribute(shape, "transform")}
             data-tie={attribute(shape, "data-tie")}
             data-node={node.map(|node| node.to_string())}
-            role="button"
+            role={if matches!(target, Target::Member(..)) { "checkbox" } else { "button" }}
+            aria-checked={attribute(shape, "aria-checked")}
             tabindex={if *is_stop { "0" } else { "-1" }}
             aria-label={if node.is_some() { accessible_name(shape, name) } else { name.clone() }}
-            aria-pressed={is_toggle.then(|| is_chosen.to_string())}
+            aria-pressed={is_chosen.filter(|_| is_toggle).map(|is_chosen| is_chosen.to_string())}
             {onkeydown}
             onclick={tap.clone()}
             oncontextmenu={tap}

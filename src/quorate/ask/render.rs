@@ -89,15 +89,15 @@ impl Shot<'_> {
     /// Draws the poster of the figure with this attribute `vary`.
     pub(crate) fn figure(&self, picture: &Picture, scenario: &Scenario, vary: &str) -> Result<String, Words> {
         let view = self.view().unwrap_or(View::Scene);
-        let figure = Figure::new(scenario, vary, view)?;
+        let figure = Figure::new(scenario, vary, view)?.with_moment(self.at.or(self.linked));
         let scenario = figure.scenario(figure.initial());
         let mut run = Run::of(&scenario).cluster;
-        let statement = figure.statement(&scenario, &*run);
-        let at = self.at.or(self.linked).unwrap_or(statement.at);
+        let statement = figure.captioned(figure.initial(), figure.statement(&scenario, &*run));
+
         Ok(picture.figure(
             &scenario,
             &mut *run,
-            (at, self.excerpt),
+            (statement.at, self.at.or(self.linked), self.excerpt),
             &figure,
             statement.sentence.get(picture.lang),
         ))

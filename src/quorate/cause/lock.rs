@@ -77,6 +77,19 @@ impl Run<'_> {
         Some(Account::of(self.timed_step(start)).then(Some(self.timed_step(end))))
     }
 
+    /// The step in which a client whose lease has expired during a fault finds out what has become of its work.
+    pub(super) fn step_after_expiry(&self) -> Option<usize> {
+        self.cluster.plan().faults.iter().find_map(|fault| {
+            let holders = &self.summary.lock_holders;
+            let node = holders.iter().find(|holder| self.impairment(fault).stops(holder.node))?.node;
+            let resumed = fault.until.filter(|_| matches!(self.lease(node, fault), Lease::Expires(_)))?;
+            let again = holders.iter().find(|holder| holder.node == node && holder.from.0 > resumed);
+            let end = self.first_at(again.map_or(self.summary.end, |holder| holder.from.0));
+            let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable).at(node);
+            self.cluster.trace().last(self.first_at(resumed).min(end)..end, &steps, &mut |_, _| true)
+        })
+    }
+
     fn lease(&self, node: NodeId, fault: &Fault) -> Lease {
         let mut holders = self.summary.lock_holders.iter();
         let Some(tenure) = holders.rfind(|holder| holder.node == node && holder.from.0 < fault.from) else {

@@ -145,6 +145,12 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
 }))
     }
 
+    /// The node that takes over without a lost write.
+    pub(super) fn leader_without(&self, write: &Request) -> Option<NodeId> {
+        let reading = self.read(write.operation.called, self.summary.end);
+        Some(self.successor(write, &reading.copies(write)?)?.node)
+    }
+
     /// Why an acknowledged write is lost.
     pub(super) fn loss(&self, write: &Request) -> Option<Account> {
         let reading = self.read(write.operation.called, self.summary.end);

@@ -14,6 +14,7 @@
 //! | the round or message in which two runs part; the step | `parting`; `steps` |
 //! | the explanation of an edit; of a fault or setting that acts indirectly; of an edit without an effect | `edit`, `gain`; `effect`, `setting`; `harmless` |
 //! | the round that shows what a live run lacks | `live` |
+//! | the same causes in one clause, for a figure | `brief` |
 //! | reruns with other seeds, and without each edit | `inquiry` |
 
 crate::model::translations!(crate::cause);
@@ -21,6 +22,7 @@ crate::model::translations!(crate::cause);
 mod account;
 mod averaging;
 mod bar;
+mod brief;
 mod edit;
 mod effect;
 mod gain;
@@ -40,6 +42,7 @@ mod steps;
 mod votes;
 
 pub use bar::{DecidingRound, Share, VotesBar};
+pub(crate) use brief::Brief;
 pub(crate) use inquiry::{Edit, inquire};
 pub(crate) use live::closest_failed_round;
 

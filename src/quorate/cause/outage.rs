@@ -117,7 +117,8 @@ impl<'a> Run<'a> {
         let has_fault = lack.iter().chain(&failure).any(|account| !account.faults.is_empty());
         let lack = if has_fault { lack } else { self.slow_links(main).or(lack) }.unwrap_or_default();
         let blamed = lack.faults.clone();
-        let account = failure.unwrap_or_default().first(count).then(self.doubt(period)).and(ending);
+        let account =
+            failure.unwrap_or_default().first(count).then(self.doubt(period.from, period.until)).and(ending);
         let account = account.after(Account { faults: Vec::new(), ..lack }).blaming(&blamed);
         Some(Account { failure: reason, ..account })
             .filter(|account| !account.clauses.is_empty())
@@ -262,10 +263,9 @@ impl<'a> Run<'a> {
     }
 
     /// Says who is in doubt until the end of a period.
-    fn doubt(&self, period: &Period) -> Option<Words> {
-        let is_blocked =
-            |own: &&Tenure| own.from.0 < period.until && own.until.is_none_or(|(at, _)| at >= period.until);
-        let is_up = |node: &NodeId| self.stop_of(*node, (period.from, period.from)).is_none();
+    pub(super) fn doubt(&self, from: Time, until: Time) -> Option<Words> {
+        let is_blocked = |own: &&Tenure| own.from.0 < until && own.until.is_none_or(|(at, _)| at >= until);
+        let is_up = |node: &NodeId| self.stop_of(*node, (from, from)).is_none();
         let blocked: NodeSet =
             self.summary.in_doubt.iter().filter(is_blocked).map(|own| own.node).filter(is_up).collect();
         (!blocked.is_empty()).then(|| {

@@ -322,22 +322,26 @@ impl Reading<'_> {
         failed.take(ROUNDS_MAX).find_map(|round| self.failure(round))
     }
 
+    /// The longest round that is won since a time and passes a test, with the voter that completes it.
+    pub(super) fn slowest(&self, from: Time, is_wanted: &dyn Fn(&Round) -> bool) -> Option<(&Round, NodeId)> {
+        let within = self.all.rounds.iter().filter(|round| round.is_won() && self.period(round).0 >= from);
+        let round = within
+            .filter(|round| is_wanted(round))
+            .max_by_key(|round| self.period(round).1 - self.period(round).0)?;
+        let node = round.tally()?.node;
+        let last =
+            self.messages(round).filter(|one| one.is_counted && one.to == node).max_by_key(|one| one.end)?;
+        Some((round, last.from))
+    }
+
     /// Says for whose vote the longest round within a period waits, if that round takes most of the period or a fault delays it.
     pub(super) fn longest(
         &self,
         (from, until): (Time, Time),
         is_wanted: &dyn Fn(&Round) -> bool,
     ) -> Option<Account> {
-        let within = self.all.rounds.iter().filter(|round| round.is_won() && self.period(round).0 >= from);
-        let round = within
-            .filter(|round| is_wanted(round))
-            .max_by_key(|round| self.period(round).1 - self.period(round).0)?;
+        let (round, voter) = self.slowest(from, is_wanted)?;
         let (period, tally) = (self.period(round), round.tally()?);
-        let last = self
-            .messages(round)
-            .filter(|one| one.is_counted && one.to == tally.node)
-            .max_by_key(|one| one.end)?;
-        let voter = last.from;
         let mut exchanged = self
             .messages(round)
             .filter(|one| [(one.from, one.to), (one.to, one.from)].contains(&(voter, tally.node)));

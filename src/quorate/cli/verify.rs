@@ -5,6 +5,7 @@ use super::pages::opened::{Wrong, explained, figure, place_in, refused, scenario
 use super::pages::{Format, Run, Source, Text};
 use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, skipped, source, unless_gone, violated};
+use crate::figure::Figure;
 use crate::model::{Lang, said};
 use crate::scenario::{DOCUMENT_MAX, Scenario, gallery, replay_with};
 use std::io::Write;
@@ -19,7 +20,7 @@ pub(crate) fn verify(words: &[String], lang: Lang, out: &mut impl Write) -> Resu
     let mut verifier = Verifier { lang, out, code: 0, is_gallery: words.is_empty(), tally: Tally::default() };
     if verifier.is_gallery {
         for (id, scenario) in gallery() {
-            verifier.hold(scenario, |_| (*id).to_owned())?;
+            verifier.hold(scenario, None, |_| (*id).to_owned())?;
         }
     }
     for word in words {
@@ -119,7 +120,7 @@ impl<W: Write> Verifier<'_, W> {
                     // Its one run says little about the code.
                     complain(&Content::Script.refusal(word, self.lang));
                 }
-                self.hold(&scenario, |_| word.to_owned())?;
+                self.hold(&scenario, None, |_| word.to_owned())?;
             }
             Err(failure) => self.give_up(word.to_owned(), &failure),
         }
@@ -148,7 +149,7 @@ impl<W: Write> Verifier<'_, W> {
             complain(&Content::Cluster.refusal(&name, self.lang));
         }
         match read {
-            Ok(scenario) => self.hold(&scenario, |field| match field {
+            Ok(scenario) => self.hold(&scenario, None, |field| match field {
                 Some(field) => format!("{name}:{}", position(&text, place_in(&text, field)).0),
                 None => name.clone(),
             }),
@@ -217,18 +218,18 @@ impl<W: Write> Verifier<'_, W> {
                             &Wrong { place: attribute.place, why: refusal.sentence(self.lang) },
                         );
                     }
-                    match figure(&run.attributes, &scenario, self.lang)
-                        .map(|found| found.map(|figure| figure.warning()))
-                    {
-                        Some(Err(wrong)) => {
+                    let figure = match figure(&run.attributes, &scenario, self.lang).transpose() {
+                        Ok(figure) => figure,
+                        Err(wrong) => {
                             self.wrong(path, &page, &wrong);
                             self.tally.unchecked.push(name);
                             continue;
                         }
-                        Some(Ok(Some(warning))) => source::print_warning(&name, &warning, self.lang),
-                        Some(Ok(None)) | None => {}
+                    };
+                    if let Some(warning) = figure.as_ref().and_then(Figure::warning) {
+                        source::print_warning(&name, &warning, self.lang);
                     }
-                    self.hold(&scenario, |field| match (&run.source, field) {
+                    self.hold(&scenario, figure.as_ref(), |field| match (&run.source, field) {
                         (Source::Written(text), Some(field)) if !field.is_empty() => {
                             let place = text.place(place_in(&text.text, field));
                             format!("{}:{}", path.display(), position(&page, place).0)
@@ -254,16 +255,26 @@ impl<W: Write> Verifier<'_, W> {
         self.refuse(&Failure::Input(format!("{}:{line}:{column}: {why}", path.display())));
     }
 
-    /// Checks a scenario. `name` gives its name for a message about a field of its document, or about all of it.
-    fn hold(&mut self, scenario: &Scenario, name: impl Fn(Option<&str>) -> String) -> Result<(), Failure> {
+    /// Checks a scenario, and the figure that shows it. `name` gives its name for a message about a field of its document, or
+    /// about all of it.
+    fn hold(
+        &mut self,
+        scenario: &Scenario,
+        figure: Option<&Figure>,
+        name: impl Fn(Option<&str>) -> String,
+    ) -> Result<(), Failure> {
         let names = scenario.given_names(self.lang);
         let (lang, mut warnings, mut is_beside) = (self.lang, Vec::new(), false);
         warnings.extend(scenario.objection().map(|objection| objection.sentence(lang)));
-        let kept = replay_with(scenario, &mut |run, unclaimed| {
-            let said = unclaimed.iter().map(|violation| violated(violation, lang)).chain(skipped(run, lang));
+        let checked = figure.map(Figure::to_check);
+        let mut kept = replay_with(checked.as_ref().unwrap_or(scenario), &mut |run, unclaimed| {
+            let unclaimed =
+                unclaimed.iter().filter(|violation| !figure.is_some_and(|figure| figure.claims(violation)));
+            let said = unclaimed.map(|violation| violated(violation, lang)).chain(skipped(run, lang));
             warnings.extend(said.map(|said| if is_beside { format!("`beside`: {said}") } else { said }));
             is_beside = true;
         });
+        kept.extend(figure.into_iter().flat_map(Figure::check_claims));
         self.tally.runs += 1;
         self.tally.broken += usize::from(kept.iter().any(|(_, kept)| !kept.ok));
         for (field, broken) in kept.iter().filter(|(_, kept)| !kept.ok) {
@@ -276,7 +287,10 @@ impl<W: Write> Verifier<'_, W> {
         let differences = scenario.warnings();
         if kept.iter().all(|(_, kept)| kept.ok) {
             let (name, count) = (name(None), kept.len());
-            let ok = said!(self.lang, "ok {name}: {count} claims", name, count);
+            let mut ok = said!(self.lang, "ok {name}: {count} claims", name, count);
+            if figure.is_none() && !scenario.captions.is_empty() {
+                ok = said!(lang, "{ok} (`captions` are only checked in a page that sets `vary`)", ok);
+            }
             self.say(&if differences.is_empty() { ok } else { said!(lang, "{ok}, with warnings", ok) })?;
         }
         for why in &differences {

@@ -24,3 +24,5 @@ pub(crate) use headline::SAME_OUTCOME;
 pub(crate) use subject::{Focus, Period, Subject};
 pub use table::Row;
 pub(crate) use traits::Tone;
+#[doc(hidden)]
+pub use traits::severity;

@@ -40,6 +40,13 @@ impl Tone {
     }
 }
 
+/// Ranks the CSS class of an outcome. A bar paints its ranges in this order, so that a narrow, bad range is not covered.
+#[must_use]
+pub fn severity(class: &str) -> u64 {
+    let classes = ["tone-good", "tone-plain", "tone-unknown", "tone-mild", "tone-warn", "tone-bad"];
+    classes.iter().position(|known| *known == class).unwrap_or(0) as u64
+}
+
 /// The difference within which two lengths of time count as equal: a fixed part, or a percentage of the shorter one.
 pub(super) type Tolerance = (Span, u64);
 

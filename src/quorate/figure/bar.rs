@@ -3,8 +3,9 @@
 //! Every value of a short list is run. In a long range, [`RangeSearch`] finds the values at which the outcome changes, and the
 //! borders between different statements are then bisected.
 
-use super::Figure;
-use super::control::{Field, LISTED_MAX};
+use super::control::LISTED_MAX;
+use super::{Field, Figure};
+use crate::explain::severity;
 use crate::scenario::{Scenario, Words, words};
 use crate::sim::{Cluster, Progress};
 use crate::sweep::RangeSearch;
@@ -72,9 +73,33 @@ impl<'a> BarSearch<'a> {
             let run = scenario.run();
             self.running = Some((index, scenario, run));
         } else {
-            return Some(std::mem::take(&mut self.found));
+            return Some(self.captioned());
         }
         None
+    }
+
+    /// The ranges with the writer's labels. A label that covers several outcomes has the colour of the worst.
+    fn captioned(&self) -> Vec<BarRange> {
+        let mut ranges: Vec<BarRange> = Vec::new();
+        for range in &self.found {
+            let mut start = range.indices.start;
+            for part in self.figure.caption_of[range.indices.clone()].chunk_by(PartialEq::eq) {
+                let (own, indices) = (self.figure.label(start), start..start + part.len());
+                start = indices.end;
+                let (is_own, label) = (own.is_some(), own.unwrap_or_else(|| range.label.clone()));
+                match ranges
+                    .last_mut()
+                    .filter(|last| last.label == label && (is_own || last.tone == range.tone))
+                {
+                    Some(last) => {
+                        last.indices.end = indices.end;
+                        last.tone = std::cmp::max_by_key(last.tone, range.tone, |tone| severity(tone));
+                    }
+                    None => ranges.push(BarRange { indices, label, tone: range.tone }),
+                }
+            }
+        }
+        ranges
     }
 
     /// Plans a run at both ends of each range of the coarse search.

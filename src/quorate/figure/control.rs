@@ -1,5 +1,6 @@
 //! The field of a figure that the reader can change, and its values.
 
+use super::field::{Field, Located, NONE, as_switch, kind, locate};
 use crate::model::{Lang, SettingKind, said};
 use crate::scenario::{Parameter, Refusal, Scenario, Words, as_ms, clipped, from_json, to_json, words};
 use crate::sweep::Axis;
@@ -10,47 +11,40 @@ pub(super) const LISTED_MAX: usize = 250;
 /// The most steps of a range that [`vary_of`] suggests.
 const SUGGESTED_STEPS: u64 = 10_000;
 
-/// The kinds of field that a figure can vary.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Field {
-    /// The number of nodes.
-    Nodes,
-    /// The time of a manual action, or of a client's first request.
-    ActionTime,
-    /// A weight, a threshold, the time of a fault or a setting.
-    Parameter(Parameter),
-}
-
 /// A field with its values.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Control {
     /// The field.
     pub field: Field,
+    /// Its name, with the IDs of nodes; empty for a parameter, which the page names.
+    pub name: Words,
     /// The parameter's units in one unit of the document: 1,000 for times, and otherwise 1.
     pub(super) unit: u64,
     pub(super) initial: usize,
-    axis: Axis,
+    pub(super) axis: Axis,
     document: Value,
 }
 
 impl Control {
     pub(super) fn new(scenario: &Scenario, vary: &str) -> Result<Self, Words> {
-        let Some((path, _)) = vary.split_once('=') else {
+        if !vary.contains('=') {
             return Err(words!(
                 "`vary` must be `none` or a field with its values, such as `nodes=1..7`, but got `{vary}`.",
                 vary = clipped(vary)
             ));
-        };
-        let ((field, own), axis) = (field(path.trim(), scenario)?, Axis::parse(vary)?);
-        axis.check_distinct().map_err(|refusal| sentence(&refusal))?;
+        }
+        let mut axis = Axis::parse(vary)?;
         let document = serde_json::from_str(&to_json(&scenario.unsaid())).unwrap_or_default();
-        let unit = match field {
-            Field::Nodes => 1,
-            Field::ActionTime => 1_000,
-            Field::Parameter(parameter) => unit(parameter, scenario),
-        };
-        let mut control = Self { field, unit, initial: 0, axis, document };
+        let Located { field, name, own } = locate(&axis, scenario, &document)?;
+        let path = &axis.path;
+        for value in axis.values.iter_mut().filter(|_| field.is_switch(scenario)) {
+            let why = || invalid(path, value, words!("It can only be `on` or `off`."));
+            *value = as_switch(value).ok_or_else(why)?.into();
+        }
+        axis.check_distinct().map_err(|refusal| sentence(&refusal))?;
+        let unit = field.unit(scenario);
+        let mut control = Self { field, name, unit, initial: 0, axis, document };
         control.check(scenario)?;
         control.initial = control.nearest(own, scenario);
         Ok(control)
@@ -76,31 +70,28 @@ impl Control {
         // The valid numbers of a field have no gaps, so the ends of a long range decide.
         for index in (0..count).filter(|index| count <= LISTED_MAX || [0, count - 1].contains(index)) {
             let end = scenario.duration.as_ms();
-            let is_time = matches!(
-                self.field,
-                Field::ActionTime
-                    | Field::Parameter(Parameter::Fault(_) | Parameter::Start(_) | Parameter::End(_))
-            );
             let why = match self.scenario(index) {
                 Err(refusal) => sentence(&refusal),
-                Ok(_) if is_time && self.number(index) > Some(end) => {
+                Ok(_) if self.field.is_moment() && self.number(index) > Some(end) => {
                     words!("The run ends at {end} ms.", end)
                 }
                 Ok(_) => continue,
             };
-            let value = clipped(&self.value(index));
-            return Err(words!("`vary` cannot set `{path}` to {value}. {why}", path, value, why));
+            return Err(invalid(path, &self.axis.values[index], why));
         }
         Ok(())
     }
 
-    /// The index of the value that is nearest to a scenario's `own` number, or else of the one that gives its settings.
+    /// The index of the value that is nearest to a scenario's `own` number, or else of the one that changes nothing.
     fn nearest(&self, own: Option<u64>, scenario: &Scenario) -> usize {
+        let is_same = |other: Scenario| {
+            other.settings.has_values_of(&scenario.settings)
+                && other.settings.flaws().eq(scenario.settings.flaws())
+                && (&other.faults, other.leader) == (&scenario.faults, scenario.leader)
+        };
         let distance = |index: &usize| match self.number(*index).zip(own) {
             Some((number, own)) => own.abs_diff((number * self.unit as f64) as u64),
-            None => u64::from(
-                !self.scenario(*index).is_ok_and(|other| other.settings.has_values_of(&scenario.settings)),
-            ),
+            None => u64::from(!self.scenario(*index).is_ok_and(is_same)),
         };
         (0..self.count()).min_by_key(distance).unwrap_or(0)
     }
@@ -114,19 +105,25 @@ impl Control {
     /// A value as the writer has given it.
     #[must_use]
     pub fn value(&self, index: usize) -> String {
-        let value = &self.axis.values[index];
-        value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+        plain(&self.axis.values[index])
+    }
+
+    /// Whether its values are names, which have no order.
+    pub(super) fn has_names(&self) -> bool {
+        self.axis.values.iter().any(|value| value.is_string() && as_ms(value).is_none())
     }
 
     /// A value for the reader, with its unit.
-    #[must_use]
-    pub fn text(&self, index: usize, lang: Lang) -> String {
+    pub(super) fn text(&self, index: usize, lang: Lang) -> String {
         let text = match &self.axis.values[index] {
             Value::Bool(true) => said!(lang, "on"),
             Value::Bool(false) => said!(lang, "off"),
             Value::Array(ends) => {
                 let text = |end: &Value| as_ms(end).map_or_else(|| end.to_string(), |ms| ms.to_string());
                 ends.iter().map(text).collect::<Vec<_>>().join("–")
+            }
+            Value::String(word) if word == NONE && !matches!(self.field, Field::Parameter(_)) => {
+                said!(lang, "none")
             }
             Value::String(_) if self.unit > 1 => return self.value(index),
             Value::Null | Value::Number(_) | Value::String(_) | Value::Object(_) => self.value(index),
@@ -140,7 +137,7 @@ impl Control {
 
     pub(super) fn scenario(&self, index: usize) -> Result<Scenario, Refusal> {
         let mut document = self.document.clone();
-        self.axis.set(&mut document, &self.axis.values[index])?;
+        self.field.set(&self.axis, &mut document, &self.axis.values[index])?;
         from_json(&document.to_string())
     }
 }
@@ -149,48 +146,20 @@ fn sentence(refusal: &Refusal) -> Words {
     Words::each(|lang| refusal.sentence(lang))
 }
 
-/// Looks up the field at a path, and its value if that is a number. An unknown path is refused with the paths of its kind.
-fn field(path: &str, scenario: &Scenario) -> Result<(Field, Option<u64>), Words> {
-    let item = |list: &str, field: &str| path.strip_prefix(list)?.strip_suffix(field)?.parse::<usize>().ok();
-    let start = item("clients[", "].start").and_then(|index| Some(scenario.clients.get(index)?.start));
-    let action = item("by_hand[", "].at").and_then(|index| scenario.interventions.get(index)?.at());
-    if path == "nodes" {
-        return Ok((Field::Nodes, Some(scenario.weights.len() as u64)));
-    } else if let Some(time) = start.or(action) {
-        return Ok((Field::ActionTime, Some(time.0)));
-    } else if let Some(parameter) = Parameter::at_path(path, scenario) {
-        let is_choice = matches!(kind(parameter, scenario), Some(SettingKind::Choice { .. }));
-        return Ok((Field::Parameter(parameter), parameter.value(scenario).filter(|_| !is_choice)));
-    }
-    let similar = Parameter::all(scenario).into_iter().filter(|(_, other)| path.starts_with(other.field()));
-    let (known, path) = (similar.map(|(own, _)| own).collect::<Vec<_>>().join(", "), clipped(path));
-    Err(match known.is_empty() {
-        true => words!(
-            "`vary` must name `nodes`, or a weight, threshold, setting, fault time or request time that this scenario has, but got `{path}`.",
-            path
-        ),
-        false => {
-            words!("`vary` must name a field of this scenario ({known}), but got `{path}`.", known, path)
-        }
-    })
+/// A value without quotation marks.
+pub(super) fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
-fn kind(parameter: Parameter, scenario: &Scenario) -> Option<&'static SettingKind> {
-    let Parameter::Setting(index) = parameter else { return None };
-    Some(&scenario.spec().settings.get(index)?.kind)
-}
-
-fn unit(parameter: Parameter, scenario: &Scenario) -> u64 {
-    let is_span =
-        matches!(kind(parameter, scenario), Some(SettingKind::Span { .. } | SettingKind::Range { .. }));
-    if is_span || parameter.fault().is_some() { 1_000 } else { 1 }
+fn invalid(path: &str, value: &Value, why: Words) -> Words {
+    words!("`vary` cannot set `{path}` to {value}. {why}", path, value = clipped(&plain(value)), why)
 }
 
 /// Suggests the attribute `vary` for a parameter; `None` if it cannot be the control of a figure.
 #[must_use]
 pub fn vary_of(scenario: &Scenario, parameter: Parameter) -> Option<String> {
     let first = |index: usize| scenario.together(index).start;
-    let (range, unit) = (parameter.range(scenario)?, unit(parameter, scenario));
+    let (range, unit) = (parameter.range(scenario)?, Field::Parameter(parameter).unit(scenario));
     let parameter = match parameter {
         Parameter::Fault(index) => Parameter::Fault(first(index)),
         Parameter::Start(index) => Parameter::Start(first(index)),

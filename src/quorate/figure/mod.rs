@@ -6,11 +6,18 @@
 crate::model::translations!(crate::figure);
 
 mod bar;
+mod captions;
 mod control;
+mod field;
+mod notes;
+mod quorums;
 mod statement;
 
 pub use bar::{BarRange, BarSearch};
-pub use control::{Control, Field, vary_of};
+pub use control::{Control, vary_of};
+pub use field::Field;
+#[doc(hidden)]
+pub use quorums::QuorumPicture;
 pub use statement::Statement;
 
 use crate::scenario::{Parameter, Scenario, View, Words, words};
@@ -21,21 +28,27 @@ use crate::sim::Cluster;
 pub struct Figure {
     written: Scenario,
     control: Option<Control>,
+    /// For each value, the index of its caption.
+    caption_of: Vec<Option<usize>>,
     view: View,
+    /// The moment that the writer has asked for.
+    moment: Option<crate::model::Time>,
 }
 
 impl Figure {
     /// Makes a figure from the attribute `vary`, which is `none` or a field with its values.
     ///
     /// # Errors
-    /// A sentence that says why the field cannot be varied, or which value does not give a valid scenario.
+    /// A sentence that says why the field cannot be varied, which value does not give a valid scenario, or which caption
+    /// does not fit the values.
     pub fn new(scenario: &Scenario, vary: &str, view: View) -> Result<Self, Words> {
         if scenario.beside.is_some() {
             return Err(words!("A figure shows one run, so its scenario must not have `beside`."));
         }
         let written = Scenario { cluster: None, ..scenario.clone() };
         let control = (vary.trim() != "none").then(|| Control::new(&written, vary)).transpose()?;
-        Ok(Self { written, control, view })
+        let caption_of = captions::assign(&written.captions, control.as_ref())?;
+        Ok(Self { written, control, caption_of, view, moment: None })
     }
 
     /// Its control, unless `vary` is `none`.
@@ -63,10 +76,11 @@ impl Figure {
         self.control().map_or(0, |control| control.initial)
     }
 
-    /// The scenario for the value with an index. Only the scenario as it was written keeps its story and its claims.
+    /// The scenario for the value with an index. Only the scenario as it was written keeps what is said about it.
     #[must_use]
     pub fn scenario(&self, index: usize) -> Scenario {
         let changed = self.control().and_then(|control| control.scenario(index).ok());
+        let changed = changed.map(|changed| changed.with_site_order(&self.written.site_names()));
         changed.filter(|changed| *changed != self.written.unsaid()).unwrap_or_else(|| self.written.clone())
     }
 
@@ -91,10 +105,8 @@ impl Figure {
                 Field::Nodes | Field::Parameter(Parameter::Weight(_) | Parameter::Threshold(_))
             )
         });
-        let is_about_quorums = match run.plan().faults.is_empty() {
-            true => self.view == View::Quorums || varies_votes && scenario.interventions.is_empty(),
-            false => self.view == View::Quorums && scenario.sites.is_empty(),
-        };
-        Statement::of(scenario, run, is_about_quorums, self.shows_overlap())
+        let is_about_quorums = run.plan().faults.is_empty()
+            && (self.view == View::Quorums || varies_votes && scenario.interventions.is_empty());
+        self.about_picture(scenario, run, Statement::of(self, scenario, run, is_about_quorums))
     }
 }

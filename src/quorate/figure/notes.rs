@@ -22,19 +22,26 @@ impl Figure {
         (0..self.written.story.len()).filter_map(note).collect()
     }
 
-    /// The scenario whose story is to be checked. A note that appears at some value has no cue there, because the written
-    /// run need not reach it.
+    /// The scenario whose story is to be checked. A note that appears only at other values has no cue there, because the
+    /// written run does not reach it.
     #[doc(hidden)]
     #[must_use]
     pub fn to_check(&self) -> Scenario {
         let mut scenario = self.written.clone();
-        let values = self.control().map_or(0, |control| control.count());
-        for index in [self.initial()].into_iter().chain(0..values) {
-            if self.view != View::Sequence || !scenario.story.iter().any(|step| step.is_anchored()) {
+        if self.view != View::Sequence {
+            return scenario;
+        }
+        let (written, _) = self.written.short_run();
+        let is_missing = |step: &usize| {
+            self.written.story[*step].is_anchored() && self.written.place_of_note(*step, &*written).is_none()
+        };
+        let missing = Vec::from_iter((0..scenario.story.len()).filter(is_missing));
+        for index in 0..self.control().map_or(0, |control| control.count()) {
+            if missing.iter().all(|step| scenario.story[*step].cue.is_none()) {
                 break;
             }
             for (step, ..) in self.notes(&*self.scenario(index).short_run().0) {
-                scenario.story[step].cue = None;
+                scenario.story[step].cue.take_if(|_| missing.contains(&step));
             }
         }
         scenario

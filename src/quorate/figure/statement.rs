@@ -1,10 +1,13 @@
 //! Sums up one run in one sentence, from its [`RunSummary`]. The worst fact comes first.
 
-use crate::cause::Cause;
+mod timing;
+
+use super::Figure;
+use crate::cause::{Brief, Cause};
 use crate::explain::{self, Fact, Tone, configuration_facts, facts, ms};
 use crate::model::{Lang, NodeSet, OutageCause, Span, Time};
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::{Cluster, Kind};
+use crate::sim::{Cluster, FaultKind, Kind};
 use crate::verdict::{Outcome, Peak, Request, RequestOutcome, RunResult, RunSummary, Service};
 use crate::view::names;
 
@@ -34,20 +37,22 @@ pub struct Statement {
 impl Statement {
     /// Sums up a finished run. If it `is_about_quorums`, a run without a failure is described by what its quorums tolerate.
     pub(super) fn of(
+        figure: &Figure,
         scenario: &Scenario,
         run: &dyn Cluster,
         is_about_quorums: bool,
-        shows_overlap: bool,
     ) -> Self {
         let summary = &*RunSummary::of(run);
         let run = Run {
+            figure,
+            causes: Brief::new(scenario, run),
             scenario,
             cluster: run,
             summary,
             facts: facts(summary, Time(0)),
             peak: Peak::of(run, summary),
         };
-        let found = run.most_important(is_about_quorums, shows_overlap);
+        let found = run.most_important(is_about_quorums);
         let layout = scenario.layout();
         let sentence = |lang: Lang| {
             let clause = found.sentence.get(lang).trim_end_matches(['.', '。']).to_owned();
@@ -65,6 +70,8 @@ impl Statement {
 
 /// The facts about a run. Each method describes one kind of outcome as a clause, or returns `None` if the run has another.
 struct Run<'a> {
+    figure: &'a Figure,
+    causes: Brief<'a>,
     scenario: &'a Scenario,
     cluster: &'a dyn Cluster,
     summary: &'a RunSummary,
@@ -76,9 +83,20 @@ fn clause(fact: &Fact) -> Words {
     Words::each(|lang| fact.clause(lang))
 }
 
+/// The evidence of a violation, or its first sentence if it is too long.
+fn shortened(witness: Words) -> Words {
+    if witness.en.chars().count() <= WITNESS_MAX {
+        return witness;
+    }
+    Words::each(|lang| {
+        let end = [lang.marks().stop, lang.marks().space].concat();
+        witness.get(lang).split(&end).next().unwrap_or_default().to_owned()
+    })
+}
+
 impl Run<'_> {
     /// Chooses the outcome to report.
-    fn most_important(&self, is_about_quorums: bool, shows_overlap: bool) -> Statement {
+    fn most_important(&self, is_about_quorums: bool) -> Statement {
         let is_fine = self.summary.verdict.outcome() == Outcome::Fine;
         let hazard = match (self.hazard(), self.failure()) {
             // Without faults, only chance decides whether unsafe quorums cause a violation, so report the quorums.
@@ -88,15 +106,21 @@ impl Run<'_> {
             (_, Some(failure)) => return failure,
             (hazard, None) => hazard,
         };
+        let latency = self.latency();
         if is_about_quorums
             && is_fine
-            && let Some(tolerance) = self.tolerance(shows_overlap)
+            && latency.is_none()
+            && let Some(tolerance) = self.tolerance(self.figure.shows_overlap())
         {
             return tolerance;
         }
         let found = self
             .stoppage()
+            .map(|stoppage| self.in_detail(stoppage))
+            .or_else(|| self.split_vote())
+            .or(latency)
             .or_else(|| self.result())
+            .or_else(|| self.election())
             .or_else(|| self.sites())
             .or_else(|| self.only_write())
             .unwrap_or_else(|| self.service());
@@ -196,12 +220,16 @@ impl Run<'_> {
             )
         });
         let stale = self.occurred(|fact| matches!(fact, Fact::Stale(_)));
-        let (label, (sentence, at)) = if let Some(lost) = self.occurred(|fact| matches!(fact, Fact::Lost(_)))
+        let (label, (sentence, at)) = if let Some((lost, at)) =
+            self.occurred(|fact| matches!(fact, Fact::Lost(_)))
         {
-            (words!("write lost"), lost)
+            (words!("write lost"), (if rivals.is_some() { lost } else { self.with_cause_of_loss(lost) }, at))
         } else if let Some((violated, at)) = self.occurred(|fact| matches!(fact, Fact::Violation(_))) {
-            let witness =
-                self.summary.witness.as_ref().map(|witness| Words::each(|lang| witness.sentence(lang)));
+            let witness = self
+                .summary
+                .witness
+                .as_ref()
+                .map(|witness| shortened(Words::each(|lang| witness.sentence(lang))));
             let witness =
                 witness.filter(|text| rivals.is_none() && text.get(Lang::En).chars().count() <= WITNESS_MAX);
             (words!("violation"), (witness.unwrap_or(violated), at))
@@ -214,6 +242,20 @@ impl Run<'_> {
             Some(first) => self.say(BAD, label, words!("{first}, and {second}", first, second = sentence)),
             None => Statement { sentence, label, at, tone: BAD },
         })
+    }
+
+    /// Adds the change of leader to a clause about the lost writes, if the same one explains them all.
+    fn with_cause_of_loss(&self, lost: Words) -> Words {
+        let mut writes = self.summary.requests.iter().filter(|request| request.is_lost);
+        match [writes.next(), writes.next_back()]
+            .map(|write| write.map(|write| self.causes.leader_without(write)))
+        {
+            [Some(Some(node)), None] => words!("{lost}, because {node} takes over without it", lost, node),
+            [Some(Some(node)), Some(last)] if last == Some(node) => {
+                words!("{lost}, because {node} takes over without them", lost, node)
+            }
+            _ => lost,
+        }
     }
 
     /// An outage that the cluster does not get over while its faults last, or a run without a verdict.
@@ -304,6 +346,9 @@ impl Run<'_> {
     /// What a protocol without a log has decided.
     fn result(&self) -> Option<Statement> {
         let (result, at) = self.summary.result.as_ref()?;
+        if let Some((sentence, at)) = self.causes.expired_lease() {
+            return Some(Statement { sentence, label: words!("lease expires"), at, tone: GOOD });
+        }
         let sentence = clause(&Fact::Result(Some(result.clone())));
         let (tone, at) = match result {
             RunResult::Chosen(_) => (GOOD, self.settled().max(*at)),
@@ -340,6 +385,8 @@ impl Run<'_> {
             count @ 2.. if count == self.scenario.sites.len() => {
                 (words!("all sites"), words!("all sites stay available"))
             }
+            // Below the name of a site that fails, the bare name of another would be confusing.
+            _ if self.figure.has_choices() => (words!("available"), clause(&Fact::AvailableSites(sites))),
             _ => (Words::each(|lang| sites.join(lang.marks().list)), clause(&Fact::AvailableSites(sites))),
         };
         Some(self.say(GOOD, label, self.apart_from_outages(available)))
@@ -357,8 +404,12 @@ impl Run<'_> {
         let mut writes = self.summary.requests.iter().filter(|request| request.is_write());
         let only = writes.next().filter(|_| writes.next().is_none())?;
         let write = Words::each(|lang| explain::request(only, lang));
-        let mut decided =
-            self.cluster.trace().of_kind(Kind::Decide).filter_map(|(_, record)| record.decides());
+        // What only an earlier leader has applied may be gone.
+        let leader = self.summary.leaders.last().filter(|_| self.summary.shards.len() == 1);
+        let decisions = self.cluster.trace().of_kind(Kind::Decide).map(|(_, record)| record);
+        let mut decided = decisions
+            .filter(|record| leader.is_none_or(|leader| leader.node == record.node))
+            .filter_map(|record| record.decides());
         let is_applied = decided.any(|(_, command)| command == only.operation.command);
         let (tone, label, sentence) = match only.outcome {
             RequestOutcome::Succeeded if self.summary.detects_loss => {
@@ -396,6 +447,45 @@ impl Run<'_> {
         Some(Statement { sentence, label, at: self.summary.end, tone })
     }
 
+    /// A run without requests or outages. Only requests would show the effect of slow or lossy links, or of wrong clocks.
+    fn without_requests(&self) -> Statement {
+        let needs_requests = self.cluster.plan().faults.iter().any(|fault| {
+            matches!(fault.kind, FaultKind::Slow { .. } | FaultKind::Loss { .. } | FaultKind::Jump { .. })
+        });
+        let has_leader = self.summary.leaders.iter().any(|leader| leader.until.is_none());
+        match self.peak.as_ref().map_or(has_leader, |peak| !peak.served.is_empty()) && !needs_requests {
+            true => self.say(GOOD, words!("available"), words!("the cluster stays available")),
+            false => self.say(
+                PLAIN,
+                words!("no violation"),
+                words!("no client sends a request, and no violation is found"),
+            ),
+        }
+    }
+
+    /// Says which requests fail, if any do.
+    fn failed_requests(&self) -> Option<Words> {
+        let summary = self.summary;
+        // A retry during start-up is no failure, and neither is a request that is sent just before the end.
+        let started = summary.leaders.first().map_or(Time(0), |first| first.from.0);
+        let later =
+            summary.requests.iter().filter(|one| one.operation.called > started || one.succeeded().is_none());
+        let slowest = later
+            .clone()
+            .filter_map(|one| Some(one.succeeded()? - one.operation.called))
+            .max()
+            .unwrap_or_default();
+        let is_waiting = later
+            .clone()
+            .any(|one| one.ended().is_none() && summary.end - one.operation.called > Span(2 * slowest.0));
+        let failed = self
+            .occurred(|fact| matches!(fact, Fact::Refused(_) | Fact::TimedOut(_)))
+            .filter(|_| later.clone().any(Request::is_disturbed));
+        failed.map(|(clause, _)| clause).or_else(|| {
+            is_waiting.then(|| words!("a request is still waiting for a reply when the run ends"))
+        })
+    }
+
     /// How well the cluster has served its clients.
     fn service(&self) -> Statement {
         let summary = self.summary;
@@ -415,26 +505,8 @@ impl Run<'_> {
         if let Some((sentence, at)) = self.occurred(|fact| matches!(fact, Fact::Outage(_))) {
             return Statement { sentence, label: words!("outage"), at, tone: MILD };
         }
-        // A retry during start-up is no failure, and neither is a request that is sent just before the end.
-        let started = summary.leaders.first().map_or(Time(0), |first| first.from.0);
-        let later =
-            summary.requests.iter().filter(|one| one.operation.called > started || one.succeeded().is_none());
-        let slowest = later
-            .clone()
-            .filter_map(|one| Some(one.succeeded()? - one.operation.called))
-            .max()
-            .unwrap_or_default();
-        let is_waiting = later
-            .clone()
-            .any(|one| one.ended().is_none() && summary.end - one.operation.called > Span(2 * slowest.0));
-        let failed = self
-            .occurred(|fact| matches!(fact, Fact::Refused(_) | Fact::TimedOut(_)))
-            .filter(|_| later.clone().any(Request::is_disturbed));
-        let failed = failed.map(|(clause, _)| clause).or_else(|| {
-            is_waiting.then(|| words!("a request is still waiting for a reply when the run ends"))
-        });
         let has_served = summary.requests.iter().any(|request| request.succeeded().is_some());
-        match (has_served, failed) {
+        match (has_served, self.failed_requests()) {
             (true, None) => self.say(
                 GOOD,
                 words!("available"),
@@ -446,6 +518,7 @@ impl Run<'_> {
                 words!("the cluster stays available, but {failed}", failed),
             ),
             (false, Some(failed)) => self.say(MILD, words!("requests fail"), failed),
+            (false, None) if summary.requests.is_empty() => self.without_requests(),
             (false, None) => self.say(
                 PLAIN,
                 words!("no violation"),

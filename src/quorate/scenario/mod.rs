@@ -16,6 +16,7 @@ crate::model::translations!(crate::scenario);
 mod format;
 
 mod beside;
+mod captions;
 mod claims;
 mod compat;
 mod deviation;
@@ -44,6 +45,8 @@ mod written;
 #[doc(hidden)]
 pub use crate::verdict::Gap;
 pub use beside::{Beside, Fork};
+#[doc(hidden)]
+pub use captions::FigureCaption;
 pub use claims::census::Census;
 pub use claims::claim::{Bound, Claim, Faults, What, Where};
 #[cfg(feature = "cli")]
@@ -210,6 +213,9 @@ pub struct Scenario {
     pub story: Vec<Beat>,
     /// The steps of the story that are not shown as a plain scene.
     pub stagings: Vec<Staging>,
+    /// What a figure says at the values of its control.
+    #[doc(hidden)]
+    pub captions: Vec<FigureCaption>,
     /// Runs that differ in some fields, and what is measured in them.
     pub sweep: Option<Box<Series>>,
     /// The next lesson: the name of a gallery scenario, or a link. Empty if it ends here.
@@ -267,6 +273,7 @@ impl Scenario {
             beside: None,
             story: Vec::new(),
             stagings: Vec::new(),
+            captions: Vec::new(),
             sweep: None,
             next: String::new(),
             handout: None,

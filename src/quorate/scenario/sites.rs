@@ -1,7 +1,7 @@
 //! Sites and duties in a scenario: what its run gets to know of them, and the ids that stand for sites.
 
 use super::format::document::{OF_MODEL, READERS, differs};
-use super::{Beat, Scenario};
+use super::{Beat, Scenario, Task};
 use crate::model::{Expr, Heeds, Manner, NodeId, NodeSet, PRIORITY_USUAL, Rule, Site, Topology};
 
 /// Claims name a node by its id, which has room for more than there are nodes. From here on, an id stands for the site
@@ -70,6 +70,34 @@ impl Scenario {
         self.sites.iter().find(|site| site.name == name)
     }
 
+    /// Whether the sites ignore the order in which they were written. Stored answers and tables recognise a lesson or the
+    /// model of a cluster by its document, so its form must never change.
+    fn has_sites_by_nodes(&self) -> bool {
+        self.handout.is_some()
+            || self.cluster.is_some()
+            || self.story.iter().any(|beat| !matches!(beat.task, Task::Listen))
+    }
+
+    pub(crate) fn order_sites_by_nodes(&mut self) {
+        order(&mut self.sites);
+    }
+
+    pub(crate) fn site_names(&self) -> Vec<String> {
+        self.sites.iter().map(|site| site.name.clone()).collect()
+    }
+
+    /// Restores the order of the sites, which a [`serde_json::Value`] does not keep.
+    pub(crate) fn with_site_order(mut self, names: &[String]) -> Self {
+        let names = if self.has_sites_by_nodes() { &[] } else { names };
+        for name in names.iter().rev() {
+            if let Some(index) = self.sites.iter().position(|site| site.name == *name) {
+                let site = self.sites.remove(index);
+                self.sites.insert(0, site);
+            }
+        }
+        self
+    }
+
     /// Lets claims go on naming the same sites, after nodes have moved between those of `before`.
     pub(crate) fn keep_site_claims(&mut self, before: &Self) {
         let sites = &self.sites;
@@ -91,7 +119,9 @@ impl Scenario {
     pub(crate) fn fit_topology(&mut self) {
         let all = NodeSet::full(self.weights.len());
         self.sites.iter_mut().for_each(|site| site.nodes = site.nodes.and(all));
-        order(&mut self.sites);
+        if self.has_sites_by_nodes() {
+            self.order_sites_by_nodes();
+        }
         let sites = &self.sites;
         self.latencies.retain(|own| own.between.iter().all(|end| sites.iter().any(|site| site.name == *end)));
         self.fit_lies();
@@ -104,7 +134,7 @@ impl Scenario {
     }
 }
 
-/// Puts sites in the order of their first nodes. JSON keeps no order of its own among the fields of an object.
+/// Puts sites in the order of their first nodes.
 pub(super) fn order(sites: &mut Vec<Site>) {
     for site in std::mem::take(sites) {
         let first = |site: &Site| site.nodes.bits().trailing_zeros();

@@ -185,6 +185,10 @@ impl Arrange {
             Self::Retract(lie) => after.lies.retain(|own| own != lie),
         }
         after.fit_topology();
+        // Sites follow their nodes, unless their author has chosen another order.
+        if before.sites.is_sorted_by_key(|site| site.nodes.bits().trailing_zeros()) {
+            after.order_sites_by_nodes();
+        }
         after.keep_site_claims(before);
         Ok(after)
     }

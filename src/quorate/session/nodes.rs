@@ -86,6 +86,7 @@ fn keep_faults(faults: &mut Vec<Planned>, nodes: usize) {
 pub(super) fn drop_claims(scenario: &mut Scenario) {
     let (nodes, clients) = (scenario.instances(), scenario.clients.len());
     scenario.claims.retain(|claim| claim.fits(nodes, clients));
+    scenario.captions.retain(|caption| caption.claims.iter().all(|claim| claim.fits(nodes, clients)));
     scenario.sweep = scenario.sweep.take().filter(|sweep| sweep.fits(nodes, clients));
     if let Some(beside) = &mut scenario.beside {
         beside.claims.retain(|claim| claim.fits(nodes, clients));

@@ -105,6 +105,7 @@ pub(crate) type Measured = (Sample, Verdict, Availability);
 /// A scenario, the fields that are varied, and the number of seeds for each combination of their values.
 pub struct Sweep {
     document: Value,
+    site_order: Vec<String>,
     axes: Vec<Axis>,
     drawn: Vec<Drawn>,
     seeds: u64,
@@ -180,7 +181,9 @@ impl Sweep {
         let document = serde_json::from_str(&to_json(&scenario.alone().unsaid())).unwrap_or_default();
         let (seeds, last) = (seeds.max(1), Mutex::default());
         let (drawn, uncounted) = (Vec::new(), Vec::new());
-        let sweep = Self { document, axes, drawn, seeds, clock, claims: Vec::new(), uncounted, last };
+        let site_order = scenario.site_names();
+        let sweep =
+            Self { document, site_order, axes, drawn, seeds, clock, claims: Vec::new(), uncounted, last };
         if sweep.points() > POINTS_MAX {
             return Err(Refusal {
                 path: "sweep".to_owned(),
@@ -325,7 +328,7 @@ impl Sweep {
         for (place, field) in (0..).zip(&self.drawn) {
             field.axis.set(&mut document, &field.in_run(number, place))?;
         }
-        Ok((vary, from_json(&document.to_string())?))
+        Ok((vary, from_json(&document.to_string())?.with_site_order(&self.site_order)))
     }
 
     /// Carries out a run and measures it.

@@ -42,11 +42,11 @@ fn draw(
 ) -> Poster {
     // With a background of its own, it is legible on any page.
     let picture = Picture { show: opening.show, theme: Theme::Auto, lang, width: WIDTH, has_ground: true };
-    let statement = figure.map(|figure| figure.statement(scenario, run));
+    let statement = figure.map(|figure| figure.captioned(figure.initial(), figure.statement(scenario, run)));
     let sentence = statement.as_ref().map_or(&scenario.title, |statement| &statement.sentence).get(lang);
     let svg = match figure.zip(statement.as_ref()) {
         Some((figure, statement)) => {
-            picture.figure(scenario, run, (statement.at, Default::default()), figure, sentence)
+            picture.figure(scenario, run, (statement.at, None, Default::default()), figure, sentence)
         }
         None => picture.poster(scenario, run, at, opening.view, Default::default()),
     };

@@ -2,12 +2,12 @@
 
 use crate::canvas::shapes::element;
 use crate::host::sliced::in_slices;
+use crate::platform::visibility::in_sight;
 use quorate::draw::{self, Shape, Stage};
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
 use quorate::sim::{Frame, Moment, Progress};
 use quorate::tell::poster;
-use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
@@ -37,33 +37,6 @@ pub(super) fn Thumb(props: &ThumbProps) -> Html {
     }
     let view_box = format!("0 0 {} {}", SIZE.0, SIZE.1);
     html! { <svg class="thumb" ref={node} viewBox={view_box} aria-hidden="true">{ (*shape).clone().map(element) }</svg> }
-}
-
-/// Calls a function once when an element becomes visible, unless it is dropped before.
-struct Sight(
-    web_sys::IntersectionObserver,
-    #[allow(dead_code, reason = "it is called while it is kept")] Closure<dyn FnMut(js_sys::Array)>,
-);
-
-impl Drop for Sight {
-    fn drop(&mut self) {
-        self.0.disconnect();
-    }
-}
-
-fn in_sight(element: &Element, seen: impl FnOnce() + 'static) -> Option<Sight> {
-    let mut seen = Some(seen);
-    let closure: Closure<dyn FnMut(js_sys::Array)> = Closure::new(move |entries: js_sys::Array| {
-        let shown = entries.iter().any(|entry| {
-            entry.dyn_into::<web_sys::IntersectionObserverEntry>().is_ok_and(|entry| entry.is_intersecting())
-        });
-        if let Some(seen) = seen.take_if(|_| shown) {
-            seen();
-        }
-    });
-    let observer = web_sys::IntersectionObserver::new(closure.as_ref().unchecked_ref()).ok()?;
-    observer.observe(element);
-    Some(Sight(observer, closure))
 }
 
 /// The scene of the moment that a poster shows.

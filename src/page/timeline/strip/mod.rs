@@ -17,13 +17,14 @@ use crate::host::asked::Controls;
 use crate::host::{Host, StripProps};
 use crate::words::{self, number, say};
 use quorate::draw::{Shape, round};
+use quorate::explain::severity;
 use quorate::model::{Lang, Time, said};
 use quorate::scenario::{Parameter, Planned, Scenario};
 use quorate::session::Session;
 use quorate::sim::FaultKind;
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
-use shapes::{BAND, fits, frame_shape, paint_order, range_shape};
+use shapes::{BAND, fits, frame_shape, range_shape};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -202,7 +203,7 @@ impl Band {
     fn shapes(&self) -> Vec<Shape> {
         let (scale, mut order) =
             (self.lanes.scale, Vec::from_iter((0..self.ranges.len()).filter(|index| self.is_shown(*index))));
-        order.sort_by_cached_key(|index| paint_order(self.outcome(*index)[0]));
+        order.sort_by_cached_key(|index| severity(self.outcome(*index)[0]));
         let shape = |index: usize| {
             let [tone, _, description] = self.outcome(index);
             range_shape(self.extent(index), tone, self.labels(index), description, scale)

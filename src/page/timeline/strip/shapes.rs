@@ -6,16 +6,9 @@ use quorate::draw::{Shape, label_room};
 pub(crate) const BAND: f64 = 18.0;
 /// The least width of a range, in px.
 const WIDTH_LEAST: f64 = 3.0;
-/// The CSS classes of ranges, in the order in which they are painted: a narrow, bad range must not be covered.
-const TONES: [&str; 6] = ["tone-good", "tone-plain", "tone-unknown", "tone-mild", "tone-warn", "tone-bad"];
-
-/// The key by which ranges are sorted for painting.
-pub(crate) fn paint_order(tone: &str) -> u64 {
-    TONES.iter().position(|known| *known == tone).unwrap_or(0) as u64
-}
 
 /// Whether a range has room for a text.
-pub(super) fn fits(text: &str, (left, right): (f64, f64), scale: f64) -> bool {
+pub(crate) fn fits(text: &str, (left, right): (f64, f64), scale: f64) -> bool {
     label_room(text, scale) - 10.0 <= right - left
 }
 

@@ -11,7 +11,7 @@ use crate::sim::{Detail, Flight, Health, Kind, Loss, MessageName};
 use crate::view::scene::clients::Errand;
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, beside, direction, distance};
 use crate::view::scene::places::Places;
-use crate::view::scene::wording::Wording;
+use crate::view::scene::wording::{NOTHING, Wording};
 use crate::view::scene::{Scene, aside::Aside};
 use crate::view::{Curve, Ink, ink, share};
 
@@ -98,6 +98,9 @@ impl Arrows {
         let message = |from: NodeId, to: NodeId, fact: &Fact, seen: (Time, Time), motion| {
             let tone = spec.messages.get(usize::from(fact.code)).map(|word| word.tone);
             let (curve, ink, text) = (route(places, from, to), ink(spec, fact), words.message(from, fact));
+            // A figure leaves the empty entries out of its logs.
+            let hides_empty = matches!(&scene.aside, Aside::Logs(table) if !table.has_indices);
+            let text = if hides_empty { text.trim_end_matches(NOTHING).trim_end().to_owned() } else { text };
             let is_lost = matches!(motion, Motion::Dropped | Motion::Flies(Flight { lost: Some(_), .. }));
             let asker = &scene.actors[if tone == Some(Tone::Yes) { to } else { from }.index()];
             let is_of_rival =

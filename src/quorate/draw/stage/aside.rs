@@ -87,7 +87,9 @@ impl Sheet<'_> {
         let top = area.top() + head / 2.0 - 2.0;
         let mut shapes = vec![text("dim bold start", (area.left(), top), font, said!(lang, "log"))];
         shapes.extend(
-            (first..first + columns).map(|index| text("dim", (x(index), top), font - 2.5, index.to_string())),
+            (first..first + columns)
+                .filter(|_| table.has_indices)
+                .map(|index| text("dim", (x(index), top), font - 2.5, index.to_string())),
         );
         for (row, place) in table.rows.iter().zip(0_u8..) {
             let y = area.top() + head + (f64::from(place) + 0.5) * high;

@@ -279,7 +279,10 @@ impl Sheet<'_> {
         if !wall.is_empty() {
             shapes.push(Shape::path("sc-wall", wall.clone()));
             let sides = spoken.join(" | ");
-            let name = said!(lang, "Heal the partition: {sides}", sides);
+            let name = match self.scene.is_figure {
+                true => said!(lang, "Partition: {sides}", sides),
+                false => said!(lang, "Heal the partition: {sides}", sides),
+            };
             let shape = Shape::group("", vec![Shape::path("sc-reach", wall)]);
             self.drawing.things.push(Thing { target: Target::Wall, name, shape });
         }

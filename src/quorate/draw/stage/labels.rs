@@ -5,7 +5,7 @@ use super::room::{Placement, Request};
 use super::{Sheet, moved};
 use crate::draw::Shape;
 use crate::sim::Health;
-use crate::view::scene::actors::Actor;
+use crate::view::scene::actors::{Actor, Line};
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, width};
 use crate::view::scene::places::NARROW;
 use crate::view::scene::plots::SEAT;
@@ -47,8 +47,17 @@ impl Sheet<'_> {
             Health::Up => "rimmed dim",
             Health::Paused | Health::Crashed => "rimmed bad bold",
         };
+        // A figure has no other view of a card that has become a circle, so its last rows stay as text.
+        let keeps_rows = self.places.is_plain && self.scene.is_figure && !actor.lines.is_empty();
+        let rows: Vec<String> = actor.lines.iter().filter(|_| keeps_rows).filter_map(Line::spoken).collect();
+        tags.retain(|_| !keeps_rows);
         let epoch = actor.epoch.as_ref().filter(|_| !self.places.is_tight);
-        let lines = [(actor.role.as_ref(), class), (epoch, "rimmed dim")];
+        let lines = [
+            (actor.role.as_ref(), class),
+            (epoch, "rimmed dim"),
+            (rows.iter().nth_back(1), "rimmed"),
+            (rows.last(), "rimmed"),
+        ];
         let lines = || lines.iter().filter_map(|(words, class)| Some(((*words)?, *class)));
         let size_of = |words: &str| fitted(words, font, body.w + 80.0);
         let bare = lines().fold((0.0, 0.0), |(wide, high), (words, _)| {
@@ -57,11 +66,14 @@ impl Sheet<'_> {
         let row =
             (chips_width(&tags, font).min(body.w + 100.0), if tags.is_empty() { 0.0 } else { font * CHIPS });
         let full = (bare.0.max(row.0), bare.1 + row.1);
-        if self.places.is_plain || full.1 == 0.0 {
+        if self.places.is_plain && !keeps_rows || full.1 == 0.0 {
             return None;
         }
         let top = body.bottom() + if has_steppers { 32.0 } else { 4.0 };
-        let area = Rect::at((body.x, top + full.1 / 2.0), full).within(&self.places.whole());
+        // Such rows stand on the outer side, because the arrows run from top to bottom.
+        let outwards = ((body.w + full.0) / 2.0 + 4.0).copysign(body.x + 1.0 - self.places.size.0 / 2.0);
+        let centre = if keeps_rows { (body.x + outwards, body.y) } else { (body.x, top + full.1 / 2.0) };
+        let area = Rect::at(centre, full).within(&self.places.whole());
         // A vote stays at its server, even if that interrupts a wall.
         let stays = is_voter && self.room.is_free(&area.grown(-1.0));
         let (form, Placement { area, callout }) = if stays || self.room.is_clear(&area.grown(-1.0)) {

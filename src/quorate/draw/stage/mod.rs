@@ -16,7 +16,7 @@ mod ties;
 mod versions;
 
 pub(super) use arrows::Arrow;
-pub use sequence::{CrashPosition, Sequence};
+pub use sequence::{CrashPosition, Sequence, SequenceFigure};
 pub use ties::{Tie, tied};
 
 use super::{Pen, Shape, round};
@@ -107,15 +107,18 @@ pub struct Sight<'a> {
     pub violation: Option<usize>,
     /// The selected message.
     pub message: Option<MessageName>,
-    /// The nodes that count as down in [`View::Quorums`].
+    /// The nodes that count as down in [`View::Quorums`]. In a figure, those whose state is the opposite of the frame's.
     pub down: NodeSet,
+    /// If the reader of a figure picks two groups in that view, the nodes that were toggled in each.
+    #[doc(hidden)]
+    pub picks: Option<[NodeSet; 2]>,
     /// Whether that view has buttons for the votes.
     pub has_steppers: bool,
     /// Whether a bar beside the picture shows the votes, so that the picture needs no bars of its own.
     pub has_votes_beside: bool,
     /// Whether a table beside the picture shows the logs, so that the picture leaves them out.
     pub has_logs_beside: bool,
-    /// Whether the picture is a small figure in another page, which must explain itself and cannot be tapped.
+    /// Whether the picture is a small figure in another page, which must explain itself.
     #[doc(hidden)]
     pub is_figure: bool,
     /// Whether a figure of [`View::Quorums`] always shows two quorums, and never one with the nodes that may crash.
@@ -193,6 +196,7 @@ impl<'a> Sight<'a> {
             violation,
             message,
             down,
+            picks: None,
             has_steppers,
             has_votes_beside: false,
             has_logs_beside: false,
@@ -237,6 +241,9 @@ pub enum Target {
     /// A round in the sequence diagram, by the record with which it begins.
     #[doc(hidden)]
     Round(usize),
+    /// The checkbox that puts a node into the first or second group of a figure.
+    #[doc(hidden)]
+    Member(NodeId, usize),
 }
 
 /// A target as it is drawn.
@@ -299,7 +306,12 @@ impl Stage {
             (true, false) => Subject::Tolerance,
         };
         let mut scene = match is_trial {
-            true => Scene::of_quorums(&words, sight.frame, sight.down, subject),
+            true => Scene::of_quorums(
+                &words,
+                sight.frame,
+                sight.down,
+                sight.picks.map_or(subject, Subject::Groups),
+            ),
             false => Scene::of(&words, sight.frame, sight.is_told, sight.violation),
         };
         let late = PAINTERS.get().filter(|_| sight.is_figure && is_trial);
@@ -341,6 +353,12 @@ impl Stage {
         self.drawing.things.truncate(self.still);
         self.drawing.things.extend(messages);
         is_new || have_moved
+    }
+
+    /// Shows the drawing of a [`SequenceFigure`]. Returns whether it differs from the one before.
+    #[doc(hidden)]
+    pub fn show(&mut self, drawing: Drawing) -> bool {
+        self.replace(Places::default(), drawing)
     }
 
     /// Shows a drawing that needs no memory of the one before. Returns whether it differs from that.
@@ -449,7 +467,9 @@ impl Stage {
         let places = &self.places;
         let spot = |point: Point| Rect::at(point, (16.0, 16.0));
         let area = match target {
-            Target::Node(node) | Target::Votes(node, _) => places.bodies.get(node.index())?.0,
+            Target::Node(node) | Target::Votes(node, _) | Target::Member(node, _) => {
+                places.bodies.get(node.index())?.0
+            }
             Target::Client(id) => {
                 *places.clients.get(self.scene.clients.iter().position(|client| client.id == id)?)?
             }

@@ -1,13 +1,16 @@
-//! Draws the quorums of a figure: the nodes in one row, in such an order that each quorum is a band around neighbours.
+//! Draws the quorums of a figure: the nodes in one row, with a band for each quorum. No node moves when it is tapped.
 
 use super::parts::{fitted, has_room, rect, text, way};
 use super::room::Room;
-use super::{Drawing, Sheet};
+use super::{Drawing, Sheet, Target, Thing};
 use crate::draw::Shape;
 use crate::model::picture::{Body, Places as Pattern};
 use crate::model::{NodeId, NodeSet, said};
+use crate::sim::Health;
+use crate::view::scene::actors::Actor;
 use crate::view::scene::geometry::{Point, Rect, width};
 use crate::view::scene::places::{Places, Sizes};
+use crate::view::scene::quorums::Quorum;
 use crate::view::scene::wording::Wording;
 use crate::view::scene::{Crew, Scene};
 
@@ -17,57 +20,74 @@ const PITCH: f64 = 84.0;
 const FILLED: f64 = 0.8;
 /// The height of the part of a band that reaches out to its caption.
 const REACH: f64 = 34.0;
+/// The thickness of the bar that joins the parts of a band.
+const BRIDGE: f64 = 7.0;
+/// The height of the checkboxes at the end of a band.
+const CHECKBOX: f64 = 36.0;
+/// The greatest diameter of a node, relative to that of the lightest voter.
+const HEAVIEST: f64 = 2.5;
 
 /// The positions and the drawing; `None` if the nodes have an arrangement of their own, or their names do not fit.
 pub(super) fn draw(words: &Wording, scene: &Scene, size: Point) -> Option<(Places, Drawing)> {
     let quorums = &scene.quorums;
     let is_free = scene.groups.iter().all(|crew| matches!(crew.group.places, Pattern::Ring | Pattern::Line));
-    if !is_free || !scene.sites.is_empty() || !quorums.notes.is_empty() || quorums.shown.len() > 2 {
+    let is_simple = is_free && scene.sites.is_empty() && scene.sides.is_empty() && scene.links.is_empty();
+    let places = place(scene, size);
+    let fits = |actor: &Actor| {
+        let room = places.body(actor.id).w;
+        has_room(&actor.name, room - 5.0)
+            && actor.votes.iter().all(|votes| actor.weight == 1 || has_room(votes, room - 3.0))
+    };
+    if !(quorums.are_picked || is_simple && quorums.shown.len() <= 2 && scene.actors.iter().all(fits)) {
         return None;
     }
-    let places = place(scene, [quorums.shown.first()?.members, quorums.shown.last()?.members], size)?;
     let drawing = Drawing { zoom: 1.0, ..Drawing::default() };
     let mut sheet =
         Sheet { words, scene, places: &places, room: Room::new(places.whole().grown(-2.0)), drawing };
     sheet.nodes(NodeSet::EMPTY, NodeSet::EMPTY, false);
+    if quorums.are_picked {
+        sheet.drawing.over.extend(sheet.drawing.things.drain(..).map(|node| node.shape));
+    }
     sheet.bands();
+    sheet.overlap();
+    sheet.roles();
+    sheet.remarks();
     let drawing = sheet.drawing;
     Some((places, drawing))
 }
 
-fn place(scene: &Scene, [one, other]: [NodeSet; 2], size: Point) -> Option<Places> {
-    let count = scene.actors.len();
+fn place(scene: &Scene, size: Point) -> Places {
+    let weight = |actor: &Actor| f64::from(actor.votes.as_ref().map_or(1, |_| actor.weight));
+    let lightest = scene.actors.iter().map(weight).filter(|own| *own > 0.0).fold(f64::MAX, f64::min);
+    // The area of a node grows with its weight.
+    let scales = || scene.actors.iter().map(|actor| (weight(actor) / lightest).sqrt().clamp(0.85, HEAVIEST));
     let longest = scene.actors.iter().map(|actor| width(&actor.name, FONT)).fold(0.0, f64::max);
-    let pitch = ((size.0 - 12.0) / count as f64).min(PITCH.max(longest / FILLED + 16.0));
-    let body = (pitch * FILLED, pitch.min(PITCH) * FILLED);
-    let fits = |text: &String| has_room(text, body.0 - 3.0);
-    if !scene.actors.iter().all(|actor| has_room(&actor.name, body.0 - 5.0) && actor.votes.iter().all(fits)) {
-        return None;
-    }
-    let rest = NodeSet::full(count).minus(one.or(other));
-    let order = match is_unbroken(one) && is_unbroken(other) && one.iter().next() <= other.iter().next() {
-        true => vec![NodeSet::full(count)],
-        false => vec![one.minus(other), one.and(other), other.minus(one), rest],
+    let around = 2.0 * (REACH + 2.0 * FONT + if scene.quorums.are_picked { CHECKBOX } else { 0.0 });
+    let high = ((size.1 - around) / FILLED / scales().fold(1.0, f64::max)).clamp(PITCH * 0.65, PITCH);
+    let total: f64 = scales().sum();
+    let pitch = ((size.0 - 12.0) / total).min(high.max(longest / FILLED + 16.0));
+    let (high, mut right) = (high.min(pitch) * FILLED, (size.0 - total * pitch) / 2.0);
+    let body = |scale: f64| {
+        right += scale * pitch;
+        let centre = (right - scale * pitch / 2.0, size.1 / 2.0);
+        (Rect::at(centre, (scale * pitch * FILLED, scale * high)), Body::Server)
     };
-    let mut bodies = vec![(Rect::default(), Body::Server); count];
-    for (place, node) in order.iter().flat_map(|nodes| nodes.iter()).enumerate() {
-        let x = size.0 / 2.0 + (place as f64 - (count - 1) as f64 / 2.0) * pitch;
-        bodies[node.index()].0 = Rect::at((x, size.1 / 2.0), body);
-    }
-    let sizes = Sizes { scale: 1.0, font: FONT.min(body.1 * 0.32), ..Sizes::default() };
-    Some(Places { zoom: 1.0, size, sizes, bodies, ..Places::default() })
-}
-
-/// Whether some nodes have consecutive numbers.
-fn is_unbroken(nodes: NodeSet) -> bool {
-    nodes.iter().zip(nodes.iter().skip(1)).all(|(node, next)| node.index() + 1 == next.index())
+    let sizes = Sizes { scale: 1.0, font: FONT.min(high * 0.32), radius: high / 2.0, ..Sizes::default() };
+    Places { zoom: 1.0, size, sizes, bodies: scales().map(body).collect(), ..Places::default() }
 }
 
 impl Sheet<'_> {
     /// The area of some neighbours, up to the middle of the gaps beside them.
     fn span(&self, nodes: NodeSet) -> Option<Rect> {
-        let bodies = nodes.iter().map(|node| self.places.body(node));
-        bodies.map(|body| body.grown(body.h * (1.0 / FILLED - 1.0) / 2.0 - 0.5)).reduce(Rect::with)
+        let margin = self.places.sizes.radius * (1.0 / FILLED - 1.0) - 0.5;
+        nodes.iter().map(|node| self.places.body(node).grown(margin)).reduce(Rect::with)
+    }
+
+    /// The area of each run of neighbours among some nodes.
+    fn spans(&self, nodes: NodeSet) -> Vec<Rect> {
+        let nodes: Vec<NodeId> = nodes.iter().collect();
+        let runs = nodes.chunk_by(|node, next| node.index() + 1 == next.index());
+        runs.filter_map(|run| self.span(run.iter().copied().collect())).collect()
     }
 
     /// Writes a line at a point, or further down if that is taken.
@@ -83,46 +103,102 @@ impl Sheet<'_> {
 
     /// The first quorum has its caption above the row, and the second below.
     fn bands(&mut self) {
-        let (scene, lang) = (self.scene, self.words.lang);
-        let (quorums, colon) = (&scene.quorums, lang.marks().colon);
-        let reach = if quorums.shown.len() > 1 { REACH } else { 0.0 };
-        for (quorum, down) in quorums.shown.iter().zip([-1.0, 1.0]) {
-            let Some(span) = self.span(quorum.members) else { continue };
-            let band = Rect { y: span.y + down * reach / 2.0, h: span.h + reach, ..span };
+        let (quorums, colon) = (&self.scene.quorums, self.words.lang.marks().colon);
+        let row = self.span(NodeSet::full(self.scene.actors.len())).unwrap_or_default();
+        for (index, (quorum, down)) in quorums.shown.iter().zip([-1.0, 1.0]).enumerate() {
+            let (spans, whole) = (self.spans(quorum.members), self.span(quorum.members).unwrap_or(row));
+            let is_pill = quorums.shown.len() == 1 && spans.len() == 1;
+            let reach = if quorums.are_picked { REACH + CHECKBOX - BRIDGE } else { REACH };
+            let end = row.y + down * if is_pill { whole.h / 2.0 } else { row.h / 2.0 + reach };
+            let part = |span: &Rect| {
+                let start = span.y - down * span.h / 2.0;
+                rect(
+                    "",
+                    &Rect { y: start.midpoint(end), h: (end - start).abs(), ..*span },
+                    if is_pill { span.h } else { 16.0 },
+                )
+            };
+            let mut parts: Vec<Shape> = spans.iter().map(part).collect();
+            if quorums.are_picked {
+                self.checkboxes(index, quorum, end - down * CHECKBOX / 2.0);
+            } else if spans.len() > 1 {
+                parts.push(rect(
+                    "",
+                    &Rect::at((whole.x, end - down * BRIDGE / 2.0), (whole.w - 32.0, BRIDGE)),
+                    0.0,
+                ));
+            }
             let (colour, caption) =
                 (format!("hue-{}", quorum.hue), format!("{}{colon}{}", quorum.title, quorum.detail));
-            let corner = if reach > 0.0 { 16.0 } else { band.h };
-            self.drawing.under.push(rect(format!("sc-quorum {colour}"), &band, corner));
-            self.write(&colour, "hued bold", (band.x, band.y + down * (band.h / 2.0 + FONT)), FONT, &caption);
+            self.drawing.under.push(Shape::group(format!("sc-quorum {colour}"), parts));
+            // A long caption stays clear of a larger node beside its band.
+            let end = if is_pill && width(&caption, FONT) > whole.w { row.top() } else { end };
+            self.write(&colour, "hued bold", (whole.x, end + down * FONT), FONT, &caption);
             self.drawing.spoken.push(format!("{} ({caption})", self.listed(quorum.members)));
         }
-        if let Some(both) = self.span(quorums.both) {
-            let label = said!(lang, "in both");
-            self.drawing.under.push(rect("sc-both", &both, both.h));
-            self.write("", "bold", (both.x, both.bottom() + FONT), fitted(&label, FONT, both.w), &label);
-            self.drawing.spoken.push(format!("{}{colon}{label}", self.listed(quorums.both)));
+    }
+
+    /// A checkbox for each node, which puts it into a group.
+    fn checkboxes(&mut self, index: usize, group: &Quorum, y: f64) {
+        for actor in &self.scene.actors {
+            let (Rect { x, w, .. }, is_member) =
+                (self.places.body(actor.id), group.members.contains(actor.id));
+            let mut shapes = vec![
+                rect("node-focus", &Rect::at((x, y), (w, CHECKBOX + 8.0)), 10.0),
+                rect("sc-checkbox", &Rect::at((x, y), (22.0, 22.0)), 5.0),
+            ];
+            let tick = way([(x - 6.0, y), (x - 2.0, y + 5.0), (x + 6.0, y - 5.0)]);
+            shapes.extend(is_member.then(|| Shape::path("sc-tick", tick)));
+            self.drawing.things.push(Thing {
+                target: Target::Member(actor.id, index),
+                name: format!("{}{}{}", group.title, self.words.lang.marks().colon, actor.name),
+                shape: Shape::group(format!("hue-{}", group.hue), shapes)
+                    .with("aria-checked", is_member.to_string()),
+            });
         }
-        if let Some(first) = quorums.gap.and_then(|(one, _)| self.span(one)) {
-            let label = said!(lang, "no overlap");
+    }
+
+    /// Marks the nodes that are in both quorums, or the gap between these.
+    fn overlap(&mut self) {
+        let (quorums, lang) = (&self.scene.quorums, self.words.lang);
+        let label = said!(lang, "in both");
+        for both in self.spans(quorums.both) {
+            self.drawing.under.push(rect("sc-both", &both, both.h));
+            self.write("", "bold", (both.x, both.top() - FONT), fitted(&label, FONT, both.w), &label);
+        }
+        if !quorums.both.is_empty() {
+            self.drawing.spoken.push(format!("{}{}{label}", self.listed(quorums.both), lang.marks().colon));
+        }
+        let Some((first, second)) = quorums.gap.and_then(|(one, other)| self.span(one).zip(self.span(other)))
+        else {
+            return;
+        };
+        let label = said!(lang, "no overlap");
+        let mut x = first.x;
+        if first.right() <= second.left() {
             let ends = [first.top() - REACH, first.bottom() + REACH].map(|y| (first.right(), y));
             self.drawing.under.push(Shape::path("sc-gap", way(ends)));
-            let at = (first.right() + 8.0 + width(&label, FONT) / 2.0, first.top() - FONT);
-            self.write("failed", "hued bold", at, FONT, &label);
-            self.drawing.spoken.push(label);
+            x = first.right() + 8.0 + width(&label, FONT) / 2.0;
         }
-        self.roles();
-        if let Some(remark) = &quorums.remark {
-            let (wide, high) = self.places.size;
-            self.write("", "dim", (wide / 2.0, high - FONT), FONT, remark);
-            self.drawing.spoken.push(remark.clone());
+        self.write("failed", "hued bold", (x, first.with(second).top() - FONT), FONT, &label);
+        self.drawing.spoken.push(label);
+    }
+
+    /// Writes the remarks on the whole cluster at the lower edge.
+    fn remarks(&mut self) {
+        let (quorums, (wide, mut y)) = (&self.scene.quorums, self.places.size);
+        let notes = quorums.notes.iter().rev().map(|(note, _)| (note, "bad bold"));
+        for (line, class) in quorums.remark.iter().map(|remark| (remark, "dim")).chain(notes) {
+            y -= 1.3 * FONT;
+            self.write("", class, (wide / 2.0, y), FONT, line);
+            self.drawing.spoken.push(line.clone());
         }
     }
 
     /// Neighbours with the same role share one label.
     fn roles(&mut self) {
-        let (actors, places) = (&self.scene.actors, self.places);
-        let mut order: Vec<NodeId> = NodeId::all(actors.len()).collect();
-        order.sort_by_cached_key(|node| places.body(*node).x as u64);
+        let actors = &self.scene.actors;
+        let order: Vec<NodeId> = NodeId::all(actors.len()).collect();
         // A group that takes no part in the quorums is named instead.
         let Scene { groups, quorums, .. } = self.scene;
         let is_apart =
@@ -133,7 +209,9 @@ impl Sheet<'_> {
         let role = |node: &NodeId| actors[node.index()].role.as_ref().or_else(|| title(*node));
         for nodes in order.chunk_by(|one, other| role(one) == role(other)) {
             if let Some((role, span)) = role(&nodes[0]).zip(self.span(nodes.iter().copied().collect())) {
-                self.write("", "dim", (span.x, span.bottom() + FONT), FONT, role);
+                let first = &actors[nodes[0].index()];
+                let class = if first.lies || first.health != Health::Up { "bad bold" } else { "dim" };
+                self.write("", class, (span.x, span.bottom() + FONT), fitted(role, FONT, span.w + 8.0), role);
             }
         }
     }

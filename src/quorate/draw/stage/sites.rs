@@ -18,6 +18,13 @@ impl Sheet<'_> {
             let (from, to) = (one.edge((x, y), false), other.edge((-x, -y), false));
             let mut others = self.places.sites.iter().filter(|(site, _)| !trunk.ends.contains(site));
             if (!trunk.is_cut || trunk.is_walled) && others.any(|(_, area)| area.is_crossed([from, to])) {
+                if self.scene.is_figure
+                    && self.places.sites.len() == 3
+                    && one.y == other.y
+                    && let Some(latency) = &trunk.latency
+                {
+                    shapes.extend(self.bypass([one, other], latency));
+                }
                 continue;
             }
             let [first, second] = trunk.ends.map(|end| &self.scene.sites[end].site.name);
@@ -69,9 +76,23 @@ impl Sheet<'_> {
                     self.room.take_label(note);
                 }
             }
-            let shape = Shape::group("", vec![rect("node-focus", &title, 8.0)]);
+            // In a figure, the whole head of the box is the button.
+            let head = Rect::between((area.left(), area.top() - 4.0), (area.right(), title.bottom() + 2.0));
+            let shape = Shape::group(
+                "",
+                vec![rect("node-focus", if self.scene.is_figure { &head } else { &title }, 8.0)],
+            );
             things.push(Thing { target: Target::Site(*place), name: spoken, shape });
         }
         (shapes, things)
+    }
+
+    /// The link between the outer boxes of a row, which passes below the one between them.
+    fn bypass(&mut self, [one, other]: [&Rect; 2], latency: &str) -> [Shape; 2] {
+        let (font, y) = (self.places.sizes.font, one.bottom() + 12.0);
+        let label = Rect::at((one.x.midpoint(other.x), y + font * 0.7), (width(latency, font), font));
+        self.room.take_label(label);
+        let line = way([(one.x, one.bottom()), (one.x, y), (other.x, y), (other.x, other.bottom())]);
+        [Shape::path("sc-trunk", line), text("dim rimmed", label.centre(), font - 2.0, latency)]
     }
 }

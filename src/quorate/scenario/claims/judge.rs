@@ -23,7 +23,7 @@ impl Goal {
 
 impl Claim {
     /// Whether the claim is about a violation: it then expects it, or is broken by it.
-    pub(super) fn counts(&self, violation: &Violation) -> bool {
+    pub(crate) fn counts(&self, violation: &Violation) -> bool {
         matches!(self.what, What::Violated(property) if property.is_none_or(|property| property == violation.property))
             && self.from <= violation.at
             && self.by.is_none_or(|by| violation.at <= by)

@@ -27,6 +27,7 @@ use crate::catalogue::{self, Entry, PROTOCOLS};
 use crate::model::late::{Functions, Late};
 use crate::model::{NodeSet, Rule};
 use crate::scenario::beside::{Second, plain_second};
+use crate::scenario::captions::CAPTIONS;
 use crate::scenario::claims::claim::CLAIMS;
 use crate::scenario::series::Sweep;
 use crate::scenario::story::anchor::{self, Anchor};
@@ -80,7 +81,8 @@ document! {
     "lies" [RARE]: LIES => lies;
     /// The sites and their nodes. A site name can be used in place of a node in faults, in claims and as a
     /// client's `target`.
-    "sites" [FITTED MODEL EXEC EXPLORED]: Sites => sites;
+    "sites" [FITTED MODEL EXEC EXPLORED]: Sites => sites,
+        equal if |a, b| a.len() == b.len() && a.iter().all(|site| b.contains(site));
     /// The one-way delays between sites. If set, the delay within a site is 0.2 to 0.6 ms, unless the network
     /// specifies a `delay`.
     "latencies" [RARE FITTED EXEC EXPLORED]: Latencies => latencies;
@@ -145,6 +147,8 @@ document! {
     "beside" [RARE]: Second.optional(), by second and set_second;
     /// A step-by-step narration of the run.
     "story" [LAST SAID]: Story => story;
+    /// Your own sentences, labels and claims for the values of a figure's control.
+    "captions" [RARE SAID]: CAPTIONS => captions;
     /// A parameter sweep for `quorate sweep`, which repeats the run with different field values and seeds.
     "sweep" [RARE SAID]: Sweep.optional() => sweep;
     /// The real cluster that this run models, in the format used by `quorate survive`. The playground shows
@@ -196,7 +200,13 @@ pub(crate) fn beyond_explorer(run: &Scenario) -> Vec<&'static str> {
 /// # Errors
 /// Names the place and what belongs there, if the text is not JSON or not a valid scenario. Never panics.
 pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
-    read(&crate::scenario::parse(text)?)
+    runnable(read_text(text)?)
+}
+
+fn read_text(text: &str) -> Result<Scenario, Refusal> {
+    let run = read_with_any_state(&crate::scenario::parse(text)?)?;
+    let Some(late) = READERS.get().filter(|_| run.sites.len() > 1) else { return Ok(run) };
+    Ok((late.order_sites)(run, text))
 }
 
 /// Like [`from_json`], but the starting state may violate an invariant. Such a scenario can be shown, but not run.
@@ -204,7 +214,7 @@ pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
 /// # Errors
 /// If anything else is wrong.
 pub fn from_json_with_any_state(text: &str) -> Result<Scenario, Refusal> {
-    let run = read_with_any_state(&crate::scenario::parse(text)?)?;
+    let run = read_text(text)?;
     // Other protocols have no editor that could show the violation.
     if run.entry.state.is_some() { Ok(run) } else { runnable(run) }
 }
@@ -399,6 +409,8 @@ pub(in crate::scenario) struct Readers {
     pub liars: Reader<Vec<crate::model::NodeId>>,
     /// Reads the sites.
     pub sites: Reader<Vec<crate::model::Site>>,
+    /// Puts them in the order that they have in the text of the document.
+    order_sites: fn(Scenario, &str) -> Scenario,
     /// Reads a client, the settings and the flaws.
     client: Reader<(crate::sim::ClientPlan, crate::scenario::vocabulary::ClientNames)>,
     settings: Reader<crate::model::Settings>,
@@ -433,6 +445,7 @@ impl Functions for Readers {
         initial: crate::scenario::state::for_run,
         liars: super::liars::read,
         sites: super::sites::read,
+        order_sites: |run, text| run.with_site_order(&super::json::keys_of(text, "sites")),
         client: |place, run| ClientForm.read(place, run),
         settings: |place, run| SettingsForm.read(place, run),
         flaws: |place, run| Flaws.read(place, run),

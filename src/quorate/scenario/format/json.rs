@@ -4,7 +4,7 @@ use super::document::READERS;
 use crate::scenario::DOCUMENT_MAX;
 use crate::scenario::error::{Found, Refusal};
 use crate::scenario::words;
-use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
+use serde::de::{Deserialize, DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Number, Value};
 use std::fmt;
 
@@ -39,6 +39,44 @@ pub fn too_large(bytes: usize) -> Refusal {
     let expected = words!("at most {most} KB of JSON", most);
     let found = Found::Value(words!("{kb} KB", kb));
     Refusal { path: String::new(), expected, found }
+}
+
+/// The keys of the object in a top-level field, in the order in which they are written.
+pub(super) fn keys_of(text: &str, field: &str) -> Vec<String> {
+    let text = super::fence::unfenced(text.trim_start_matches('\u{feff}'));
+    Keys(Some(field)).deserialize(&mut serde_json::Deserializer::from_str(&text)).unwrap_or_default()
+}
+
+/// Reads the keys of an object, or those of the object in one of its fields.
+struct Keys<'a>(Option<&'a str>);
+
+impl<'de> DeserializeSeed<'de> for Keys<'_> {
+    type Value = Vec<String>;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        deserializer.deserialize_map(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Keys<'_> {
+    type Value = Vec<String>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Self::Value, A::Error> {
+        let mut keys = Vec::new();
+        while let Some(key) = fields.next_key::<String>()? {
+            if self.0 == Some(&key) {
+                keys = fields.next_value_seed(Keys(None))?;
+            } else {
+                fields.next_value::<Single>()?;
+                keys.extend(self.0.is_none().then_some(key));
+            }
+        }
+        Ok(keys)
+    }
 }
 
 /// A value in which no object has a field twice.

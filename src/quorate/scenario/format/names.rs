@@ -93,9 +93,9 @@ pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Word
         .is_some_and(|owner| owner == node || earlier.get(owner.index()).is_some_and(|own| !own.is_empty()));
     if name.is_empty() {
         None
-    } else if !is_plain(name, "") || !name.contains(char::is_alphabetic) {
+    } else if !is_plain(name, "@") || !name.contains(char::is_alphabetic) {
         Some(words!(
-            "a name made of letters, digits, spaces and “-_.:”, with at least one letter and no leading or \
+            "a name made of letters, digits, spaces and “-_.:@”, with at least one letter and no leading or \
              trailing spaces"
         ))
     } else if owner.is_some() && !is_free {

@@ -161,7 +161,7 @@ impl Solution {
                 fields.insert(name.clone(), value.clone());
             }
         }
-        let mut solved = document::read(&document)?;
+        let mut solved = document::read(&document)?.with_site_order(&scenario.site_names());
         if self.0.get("thresholds").is_none_or(Value::is_null)
             && solved.thresholds.len() == scenario.thresholds.len()
         {

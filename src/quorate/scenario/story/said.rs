@@ -46,6 +46,7 @@ impl Scenario {
                 claims.retain(|claim| !original.claims().any(|known| known == claim));
             }
             self.story.retain(|beat| !original.story.contains(beat));
+            self.captions.retain(|caption| !original.captions.contains(caption));
             if self.sweep == original.sweep {
                 self.sweep = None;
             }

@@ -65,6 +65,7 @@ impl Cluster {
         }
         run.cluster = Some(Arc::new(self.to_value()));
         run.fit_topology();
+        run.order_sites_by_nodes();
         run.seed = models::seed_without_rivals(&run);
         // The reader enforces the limits of a scenario, so that a link to this run can be opened.
         let run = scenario::from_json(&scenario::to_json(&run)).map_err(|refusal| {

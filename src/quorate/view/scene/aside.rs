@@ -36,6 +36,8 @@ pub(crate) struct Table {
     pub rows: Vec<LogRow>,
     /// Whether the run began with logs. Their terms are then its subject, and all columns are shown.
     pub is_given: bool,
+    /// Whether each entry stands in the column of its index.
+    pub has_indices: bool,
     /// The words of the legend, each with the class of its sample, if they are not the usual ones.
     pub keys: Vec<(String, Option<&'static str>)>,
 }
@@ -103,7 +105,14 @@ pub(super) fn logs_until(words: &Wording, frame: &Frame, nodes: NodeSet, until: 
         Some(LogRow { node: node.id, is_down: node.health == Health::Crashed, last: node.last, slots })
     };
     let rows: Vec<LogRow> = nodes().filter_map(row).collect();
-    (!rows.is_empty()).then_some(Table { first, last, rows, is_given: is_given(words), keys: Vec::new() })
+    (!rows.is_empty()).then_some(Table {
+        first,
+        last,
+        rows,
+        is_given: is_given(words),
+        has_indices: true,
+        keys: Vec::new(),
+    })
 }
 
 fn is_given(words: &Wording) -> bool {

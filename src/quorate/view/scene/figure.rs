@@ -2,7 +2,7 @@
 //! votes are needed.
 
 use super::aside::{Aside, Slot, Table, add_tails};
-use super::quorums::{component_rule, with_tie};
+use super::quorums::{Quorums, component_rule, with_tie};
 use super::wording::{Fill, NOTHING, Wording};
 use super::{Scene, actors, rules};
 use crate::model::picture::{Body, Chip};
@@ -21,6 +21,7 @@ pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
     });
     simplify_nodes(words, frame, scene);
     count_votes(words, frame, scene);
+    mark_rival_sides(words, frame, scene);
     if words.layout.chosen.is_some() && scene.groups.len() > 1 {
         simplify_proposers(words, scene);
         simplify_acceptors(scene);
@@ -30,6 +31,7 @@ pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
     if let Aside::Logs(table) = &mut scene.aside
         && !table.is_given
     {
+        drop_empty_entries(table, &mut scene.quorums);
         simplify_logs(words, table);
         if scene.clients.is_empty() {
             (scene.aside, scene.tails) = (Aside::Nothing, Vec::new());
@@ -187,6 +189,49 @@ fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     }
 }
 
+/// Marks it as a failure if several sides of a partition have a quorum of the same rule.
+fn mark_rival_sides(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    let verdicts = scene.sides.iter_mut().filter_map(|side| side.verdict.as_mut());
+    let rivals: Vec<_> = verdicts.filter(|(_, has_quorum)| *has_quorum).collect();
+    if rivals.len() > 1 && rules(words, frame).len() <= 1 && words.layout.copies.is_none() {
+        for verdict in rivals {
+            *verdict = (said!(words.lang, "rival quorum: {votes}", votes = verdict.0), false);
+        }
+    }
+}
+
+/// Closes up the logs without their no-ops. These stay if one has a quorum on show, or if the indices are needed to explain
+/// a log that is incomplete, or a value that different logs have at different indices.
+fn drop_empty_entries(table: &mut Table, quorums: &mut Quorums) {
+    let is_empty = |slot: &Slot| matches!(slot, Slot::Entry(tag, _) if tag.text == NOTHING);
+    let slots = || table.rows.iter().flat_map(|row| &row.slots);
+    let is_whole = table.first == 1 && slots().all(|slot| matches!(slot, Slot::Entry(..) | Slot::Empty));
+    let values = |slots: &[Slot]| {
+        let text = |slot: &Slot| if let Slot::Entry(tag, _) = slot { Some(tag.text.clone()) } else { None };
+        Vec::from_iter(slots.iter().map_while(text).enumerate().filter(|(_, text)| text != NOTHING))
+    };
+    let logs = Vec::from_iter(table.rows.iter().map(|row| values(&row.slots)));
+    let hides_conflict = logs.iter().any(|log| {
+        logs.iter().flat_map(|other| log.iter().zip(other)).any(|(a, b)| a.0 != b.0 && a.1 == b.1)
+    });
+    if !is_whole
+        || hides_conflict
+        || !slots().any(is_empty)
+        || quorums.shown.iter().any(|quorum| quorum.title.ends_with(NOTHING))
+    {
+        return;
+    }
+    for quorum in &mut quorums.shown {
+        let row = table.rows.iter().find(|row| quorum.members.contains(row.node));
+        quorum.slot = quorum.slot.zip(row).map(|(index, row)| {
+            row.slots.iter().take(index as usize).filter(|slot| !is_empty(slot)).count() as u32
+        });
+    }
+    table.rows.iter_mut().for_each(|row| row.slots.retain(|slot| !is_empty(slot) && *slot != Slot::Empty));
+    table.last = table.rows.iter().map(|row| row.slots.len() as u32).max().unwrap_or(0);
+    table.has_indices = false;
+}
+
 /// Whether quorums are optional, as when a primary need not wait for its backups, and none has been asked for so far.
 pub(super) fn is_rule_unused(words: &Wording, frame: &Frame) -> bool {
     let is_optional =
@@ -195,7 +240,7 @@ pub(super) fn is_rule_unused(words: &Wording, frame: &Frame) -> bool {
 }
 
 /// Whether one number of votes decides every phase.
-pub(super) fn has_one_threshold(rule: &Rule) -> bool {
+pub(crate) fn has_one_threshold(rule: &Rule) -> bool {
     let is_same = |phase| rule.other(phase).is_none() && rule.threshold(phase) == rule.threshold(0);
     rule.next().is_none() && (0..rule.phases()).all(is_same)
 }

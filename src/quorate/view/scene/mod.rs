@@ -7,7 +7,7 @@
 //! | each server's epoch and vote | `voters` |
 //! | clients and their requests | `clients`, `snapshots` |
 //! | logs, aligned by index; the chosen value; levels | `aside` |
-//! | quorums of the run; the quorums alone | `quorums`; `trial` |
+//! | quorums of the run; the quorums alone | `quorums`; `trial`, `survivors` |
 //! | who holds a write, and who may be promoted | `succession` |
 //! | logs that conflict with the committed one | `divergence` |
 //! | the votes for a bar beside the picture | `count` |
@@ -33,6 +33,7 @@ pub(crate) mod sites;
 mod snapshots;
 pub(crate) mod stakes;
 mod succession;
+pub(crate) mod survivors;
 mod trial;
 mod voters;
 mod walls;
@@ -45,9 +46,10 @@ use crate::sim::{Frame, NodeFrame};
 use actors::{Actor, Line};
 use aside::{Aside, Table};
 use clients::Client;
+pub(crate) use figure::has_one_threshold;
 use network::{Link, Side};
 use quorums::Quorums;
-pub(crate) use trial::Subject;
+pub(crate) use trial::{Subject, picked_groups};
 use wording::{Tag, Wording};
 
 /// The most nodes that are drawn with their state. More become plain circles.

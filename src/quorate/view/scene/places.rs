@@ -469,7 +469,13 @@ impl Needs {
                     if is_named { (name.min(7.0) * (LEGIBLE + 2.0) + 2.0).max(whole_name) } else { 0.0 };
                 (wide.max(2.0 * sizes.radius), 2.0 * sizes.radius)
             } else if body == Body::Server {
-                let most = if self.has_voters { 1.15 } else { 1.45 };
+                let most = if self.has_voters {
+                    1.15
+                } else if self.is_figure {
+                    1.75
+                } else {
+                    1.45
+                };
                 let high = 2.0 * sizes.radius * (weight / lightest).sqrt().min(most);
                 let wide = (name * (sizes.font + 2.0) + 20.0 * scale).min(10.0 * sizes.font);
                 (high.max(wide).max(whole_name), high)

@@ -25,6 +25,8 @@ pub(crate) struct Quorums {
     pub is_double: bool,
     /// Two complete quorums that should meet, and do not.
     pub gap: Option<(NodeSet, NodeSet)>,
+    /// Whether the reader picks the members of the two.
+    pub are_picked: bool,
     /// Whether the present event has completed one.
     pub is_fresh: bool,
     /// Remarks, such as on a phase without a quorum, each with the node that it is about if there is one.

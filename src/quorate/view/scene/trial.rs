@@ -2,13 +2,14 @@
 //! a person has left up. A figure may show one quorum instead, with the nodes that may crash.
 
 use super::figure::{has_one_threshold, is_rule_unused};
-use super::network::share;
+use super::network::{self, LinkState, share};
 use super::quorums::{Quorum, Quorums, component_rule, with_tie};
 use super::sites::Ground;
+use super::survivors::{self, Survivors, is_impaired};
 use super::wording::Wording;
 use super::{Actor, BUILDERS, Crew, Scene, actors, rules};
 use crate::model::picture::{Body, Frame as Framed, Group, Places};
-use crate::model::{NodeId, NodeSet, Rule, Site, said};
+use crate::model::{NodeId, NodeSet, Rule, Site, listed_with_and, said};
 use crate::quorum::apart;
 use crate::sim::{Frame, Health};
 use crate::view::names;
@@ -22,10 +23,16 @@ pub(crate) enum Subject {
     Overlap,
     /// In a figure, the nodes that may crash. Where one quorum cannot stand for all, it shows the overlap.
     Tolerance,
+    /// In a figure, two groups that begin as quorums, with the nodes that the reader has toggled in each.
+    Groups([NodeSet; 2]),
 }
 
+/// Two groups of nodes, each with the phase whose quorum it is meant to be.
+type Pair = [(usize, NodeSet); 2];
+
 impl Scene {
-    /// The nodes with their votes and nothing else, of which some are `down`.
+    /// The nodes with their votes and nothing else, of which some are `down`. A figure begins with the faults of the frame,
+    /// and `down` toggles nodes.
     pub(crate) fn of_quorums(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject) -> Self {
         BUILDERS.get().map(|late| (late.trial)(words, frame, down, subject)).unwrap_or_default()
     }
@@ -33,6 +40,7 @@ impl Scene {
 
 pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject) -> Scene {
     let (lang, is_figure) = (words.lang, subject != Subject::Trial);
+    let down = if is_figure { survivors::down(frame, down) } else { down };
     let has_votes = !words.layout.promotes && (!is_figure || frame.nodes.iter().any(|node| node.weight != 1));
     let mut actors = actors::of(words, frame, true);
     for actor in &mut actors {
@@ -40,7 +48,8 @@ pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject
         (actor.rank, actor.hue, actor.leads, actor.is_crowned) = (0, 0, false, false);
         (actor.epoch, actor.step, actor.lines) = (None, None, Vec::new());
         actor.health = if is_down { Health::Crashed } else { Health::Up };
-        actor.role = is_down.then(|| names::CRASHED.get(lang).to_owned());
+        let state = if is_figure { said!(lang, "down") } else { names::CRASHED.get(lang).to_owned() };
+        actor.role = is_down.then_some(state);
         let duty = actor.votes.take().filter(|_| is_figure);
         actor.votes = duty.or_else(|| has_votes.then(|| said!(lang, "{votes} votes", votes = actor.weight)));
         actor.has_pips &= !is_figure;
@@ -58,29 +67,41 @@ pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject
         }
         Crew::bare(words, place, group)
     };
-    let mut quorums = Quorums::default();
-    let mut rules: Vec<Rule> = rules(words, frame).into_iter().map(|rule| of_replicas(words, rule)).collect();
-    if rules.is_empty() {
-        let (rule, remark) = without_phases(words, frame, down);
-        (rules, quorums.remark) = (Vec::from_iter(rule), Some(remark));
-    }
-    if is_rule_unused(words, frame) {
-        quorums.remark = Some(said!(lang, "no write has waited for a quorum"));
-    }
-    for rule in &rules {
-        try_rule(words, rule, rule.voters().minus(down), is_figure, &mut quorums);
-    }
-    if let ([rule], Subject::Tolerance, None) = (&rules[..], subject, quorums.gap)
-        && has_one_threshold(rule)
-        && !can_win_tie(words, rule)
-        && words.spec.byzantine.is_none()
-        && words.layout.copies.is_none()
+    let (rules, remark) = rules_without(words, frame, down);
+    let mut quorums = Quorums { remark, ..Quorums::default() };
+    let (mut sides, mut links) = (Vec::new(), Vec::new());
+    if is_figure && is_impaired(frame, down) {
+        Survivors::of(words, frame, down)
+            .iter()
+            .for_each(|left| show_survivors(words, left, subject, &mut quorums));
+        sides = network::sides(words, frame);
+        sides.iter_mut().for_each(|side| side.verdict = None);
+        links = network::links(words, frame, &sides);
+        links.retain(|link| link.state == LinkState::Cut);
+    } else if let Subject::Groups(toggled) = subject
+        && let Some((rule, groups)) = picked_groups(words, frame, toggled)
     {
-        tolerate(words, rule, &mut actors, &mut quorums);
+        show_groups(words, &rule, groups, &mut quorums);
+    } else {
+        for rule in &rules {
+            try_rule(words, rule, rule.voters().minus(down), is_figure, &mut quorums);
+        }
+        if let ([rule], true, None) = (&rules[..], is_figure, quorums.gap)
+            && has_one_threshold(rule)
+        {
+            if words.spec.byzantine.is_some() {
+                mark_byzantine(words, rule, &mut actors, quorums.both);
+            } else if subject == Subject::Tolerance
+                && !can_win_tie(words, rule)
+                && words.layout.copies.is_none()
+            {
+                tolerate(words, rule, &mut actors, &mut quorums);
+            }
+        }
     }
     if let ([rule], true, false) = (&rules[..], is_figure, has_votes) {
-        for quorum in &mut quorums.shown {
-            let (weight, total) = (quorum.members.len(), rule.identities(rule.voters()).len());
+        for quorum in quorums.shown.iter_mut().filter(|quorum| quorum.is_complete) {
+            let [weight, total] = [quorum.members, rule.voters()].map(|nodes| rule.identities(nodes).len());
             quorum.detail = said!(lang, "{weight} of {total} nodes", weight, total);
         }
     }
@@ -93,8 +114,101 @@ pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject
         sites: words.run.plan().rule.topology().sites.iter().map(ground).collect(),
         groups: words.layout.groups.iter().enumerate().map(crew).collect(),
         quorums,
+        sides,
+        links,
         is_figure,
         ..Scene::default()
+    }
+}
+
+/// The rules that decide while some nodes are down, and a caption if they are unusual.
+pub(super) fn rules_without(words: &Wording, frame: &Frame, down: NodeSet) -> (Vec<Rule>, Option<String>) {
+    let rules: Vec<Rule> = rules(words, frame).into_iter().map(|rule| of_replicas(words, rule)).collect();
+    if rules.is_empty() {
+        let (rule, remark) = without_phases(words, frame, down);
+        return (Vec::from_iter(rule), Some(remark));
+    }
+    (rules, is_rule_unused(words, frame).then(|| said!(words.lang, "no write has waited for a quorum")))
+}
+
+/// Some nodes, with their votes and whether these are a quorum of a phase.
+fn counted(words: &Wording, rule: &Rule, (phase, members): (usize, NodeSet)) -> Quorum {
+    let (lang, is_complete) = (words.lang, rule.is_quorum(phase, members));
+    let (votes, needed) = rule.count(phase, members);
+    let detail = match rule.weights().iter().all(|weight| *weight == 1) {
+        _ if is_complete || rule.other(phase).is_some() => share(words, rule, phase, members),
+        true => said!(lang, "{votes} nodes, {needed} needed", votes, needed),
+        false => said!(lang, "{votes} votes, {needed} needed", votes, needed),
+    };
+    let (hue, title) = if is_complete { (1, said!(lang, "quorum")) } else { (2, said!(lang, "no quorum")) };
+    Quorum { members, hue, title, detail, is_complete, slot: None }
+}
+
+/// Shows the quorums that are left. If all phases have the same outcome, one group stands for them.
+fn show_survivors(words: &Wording, left: &Survivors, subject: Subject, out: &mut Quorums) {
+    let Survivors { rule, connected, rivals, .. } = left;
+    let is_about_pair = subject != Subject::Tolerance || left.is_unsafe(words.spec);
+    let has_all = left.phases().count() == rule.phases();
+    if let Some(rivals) = *rivals {
+        for (members, hue) in [*connected, rivals].into_iter().zip(1..) {
+            let phase = (0..rule.phases()).find(|phase| rule.is_quorum(*phase, members)).unwrap_or(0);
+            out.shown.push(Quorum { hue, ..counted(words, rule, (phase, members)) });
+        }
+        out.gap = Some((*connected, rivals));
+    } else if has_all && is_about_pair || !has_all && !has_one_threshold(rule) {
+        try_rule(words, rule, *connected, true, out);
+    } else if !connected.is_empty() {
+        let mut group = counted(words, rule, (0, *connected));
+        if !has_one_threshold(rule) {
+            let phases: Vec<String> = left.phases().map(|phase| words.phase(phase)).collect();
+            group.title = said!(words.lang, "can {phase}", phase = listed_with_and(&phases, words.lang));
+        }
+        out.shown.push(group);
+    }
+}
+
+/// The two quorums that share the least, after the reader has toggled some members of each; `None` if there are faults,
+/// or no two quorums to compare.
+pub(crate) fn picked_groups(words: &Wording, frame: &Frame, toggled: [NodeSet; 2]) -> Option<(Rule, Pair)> {
+    let [rule] = <[Rule; 1]>::try_from(rules_without(words, frame, NodeSet::EMPTY).0).ok()?;
+    let mut pair = tightest(words, &rule, rule.voters(), true)?;
+    for ((_, members), toggled) in pair.iter_mut().zip(toggled) {
+        *members = NodeId::all(frame.nodes.len())
+            .filter(|node| members.contains(*node) != toggled.contains(*node))
+            .collect();
+    }
+    (!is_impaired(frame, survivors::down(frame, NodeSet::EMPTY))).then_some((rule, pair))
+}
+
+fn show_groups(words: &Wording, rule: &Rule, groups: Pair, out: &mut Quorums) {
+    for ((group, name), hue) in groups.into_iter().zip(["A", "B"]).zip(1..) {
+        let mut title = said!(words.lang, "group {name}", name);
+        if !has_one_threshold(rule) {
+            title = format!("{title} · {}", words.phase(group.0));
+        }
+        out.shown.push(Quorum { hue, title, ..counted(words, rule, group) });
+    }
+    let [one, other] = groups.map(|(_, members)| members);
+    (out.are_picked, out.both) = (true, one.and(other));
+    out.gap =
+        (out.both.is_empty() && out.shown.iter().all(|group| group.is_complete)).then_some((one, other));
+}
+
+/// Shows the worst case that a rule tolerates: as many Byzantine nodes as possible, all of them in `both` quorums.
+fn mark_byzantine(words: &Wording, rule: &Rule, actors: &mut [Actor], both: NodeSet) {
+    let (lang, mut byzantine) = (words.lang, NodeSet::EMPTY);
+    for node in both.iter().filter(|_| rule.liars().is_empty()) {
+        let more = byzantine.or(NodeSet::only(node));
+        let is_safe = rule.weight(more).0 + rule.total().0 < 2 * rule.threshold(0).0;
+        if is_safe && rule.is_quorum(0, rule.voters().minus(more)) {
+            byzantine = more;
+        }
+    }
+    for actor in actors.iter_mut().filter(|actor| both.contains(actor.id) && !byzantine.is_empty()) {
+        actor.lies = byzantine.contains(actor.id);
+        let role = if actor.lies { said!(lang, "Byzantine") } else { said!(lang, "honest") };
+        actor.spoken = format!("{}{}{role}", actor.spoken, lang.marks().comma);
+        actor.role = Some(role);
     }
 }
 
@@ -160,18 +274,13 @@ fn tolerate(words: &Wording, rule: &Rule, actors: &mut [Actor], out: &mut Quorum
     for actor in actors.iter_mut().filter(|actor| voters.contains(actor.id)) {
         if !members.contains(actor.id) {
             let role = if is_complete { said!(lang, "may crash") } else { said!(lang, "if it crashes") };
-            (actor.health, actor.role) = (Health::Crashed, Some(role));
+            actor.role = Some(role);
         } else if is_complete && !rule.is_quorum(0, voters.minus(NodeSet::only(actor.id))) {
             actor.role = Some(said!(lang, "must stay up"));
         }
         actor.spoken.extend(actor.role.iter().map(|role| format!("{}{role}", lang.marks().comma)));
     }
-    let (votes, needed) = rule.count(0, members);
-    let (hue, title, detail) = match is_complete {
-        true => (1, said!(lang, "quorum"), share(words, rule, 0, members)),
-        false => (2, said!(lang, "no quorum"), said!(lang, "{votes} votes, {needed} needed", votes, needed)),
-    };
-    out.shown = vec![Quorum { members, hue, title, detail, is_complete, slot: None }];
+    out.shown = vec![counted(words, rule, (0, members))];
     out.both = NodeSet::EMPTY;
 }
 
@@ -179,32 +288,16 @@ fn tolerate(words: &Wording, rule: &Rule, actors: &mut [Actor], out: &mut Quorum
 fn try_rule(words: &Wording, rule: &Rule, up: NodeSet, is_figure: bool, out: &mut Quorums) {
     let lang = words.lang;
     for phase in (0..rule.phases()).filter(|phase| !rule.is_quorum(*phase, up)) {
+        let needed = rule.other(phase).is_none().then(|| rule.count(phase, up).1).filter(|_| is_figure);
         let (phase, left) = (words.phase(phase), share(words, rule, phase, up));
-        let note = match phase.is_empty() {
-            true => said!(lang, "too few: {left}", left),
-            false => said!(lang, "no quorum to {phase}: {left}", phase, left),
+        let note = match needed {
+            _ if phase.is_empty() => said!(lang, "too few: {left}", left),
+            Some(needed) => said!(lang, "too few to {phase}: {needed} needed", phase, needed),
+            None => said!(lang, "no quorum to {phase}: {left}", phase, left),
         };
         out.notes.push((note, None));
     }
-    let pair = |(a, b): (usize, usize)| {
-        let is_up = |(one, other): &(NodeSet, NodeSet)| one.or(*other).minus(up).is_empty();
-        let near = || {
-            let one = minimal(rule, a, up, up.iter().collect::<Vec<_>>().into_iter().rev())?;
-            Some((one, minimal(rule, b, up, one.iter().chain(up.minus(one).iter()))?))
-        };
-        // A figure keeps its nodes in order if it can.
-        let in_order = is_figure.then(near).flatten().filter(|(one, other)| one.and(*other).is_empty());
-        let (one, other) = in_order.or_else(|| apart(rule, a, rule, b).filter(is_up)).or_else(near)?;
-        Some([(a, one), (b, other)])
-    };
-    let pairs =
-        words.spec.must_meet.iter().map(|pair| (pair.a, pair.b)).filter(|(a, b)| *a.max(b) < rule.phases());
-    // Reads and writes that need not meet are still compared, and so are two majorities of a protocol without phases.
-    let is_implied = words.spec.phases.is_empty() || words.layout.copies.is_some();
-    let pairs = pairs.chain(is_implied.then(|| (0, rule.phases() - 1)));
-    // Of equally tight pairs, one of two different phases says more.
-    let tightest =
-        pairs.filter_map(pair).min_by_key(|[(a, one), (b, other)]| (one.and(*other).len(), a == b));
+    let tightest = tightest(words, rule, up, is_figure);
     let alone = || {
         (0..rule.phases())
             .filter_map(|phase| {
@@ -236,6 +329,28 @@ fn try_rule(words: &Wording, rule: &Rule, up: NodeSet, is_figure: bool, out: &mu
         out.both = out.both.or(one.and(other));
         out.gap = out.gap.or(one.and(other).is_empty().then_some((one, other)));
     }
+}
+
+/// Of the quorums among some nodes that must overlap, the two that share the least.
+fn tightest(words: &Wording, rule: &Rule, up: NodeSet, is_figure: bool) -> Option<Pair> {
+    let pair = |(a, b): (usize, usize)| {
+        let is_up = |(one, other): &(NodeSet, NodeSet)| one.or(*other).minus(up).is_empty();
+        let near = || {
+            let one = minimal(rule, a, up, up.iter().collect::<Vec<_>>().into_iter().rev())?;
+            Some((one, minimal(rule, b, up, one.iter().chain(up.minus(one).iter()))?))
+        };
+        // A figure keeps its nodes in order if it can.
+        let in_order = is_figure.then(near).flatten().filter(|(one, other)| one.and(*other).is_empty());
+        let (one, other) = in_order.or_else(|| apart(rule, a, rule, b).filter(is_up)).or_else(near)?;
+        Some([(a, one), (b, other)])
+    };
+    let pairs =
+        words.spec.must_meet.iter().map(|pair| (pair.a, pair.b)).filter(|(a, b)| *a.max(b) < rule.phases());
+    // Reads and writes that need not meet are still compared, and so are two majorities of a protocol without phases.
+    let is_implied = words.spec.phases.is_empty() || words.layout.copies.is_some();
+    let pairs = pairs.chain(is_implied.then(|| (0, rule.phases() - 1)));
+    // Of equally tight pairs, one of two different phases says more.
+    pairs.filter_map(pair).min_by_key(|[(a, one), (b, other)]| (one.and(*other).len(), a == b))
 }
 
 /// A quorum among `nodes` that needs each of its members. Nodes are left out in this order while it stays one.

@@ -1,0 +1,116 @@
+//! The outcome bar of a figure, in which all values are equally wide.
+
+use super::state::State;
+use crate::host::sliced::in_slices;
+use crate::timeline::strip::shapes::{BAND, fits, frame_shape, range_shape};
+use quorate::draw::Shape;
+use quorate::explain::severity;
+use quorate::figure::{BarRange, BarSearch, Figure};
+use quorate::model::{Lang, said};
+use std::ops::Range;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The height of the bar, which has room for two lines, and the height of one line, in px.
+pub(super) const HEIGHT: f64 = 27.0;
+const LINE: f64 = 11.0;
+/// The size of a label of one line, relative to the playground's. `figure.css` has the same.
+const SCALE: f64 = 1.1;
+
+/// The ranges of the outcome bar, once they are computed.
+#[hook]
+pub(super) fn use_bar(state: &Rc<State>) -> Option<Rc<[BarRange]>> {
+    let ranges = use_state(|| None);
+    let (state, found) = (Rc::clone(state), ranges.setter());
+    use_effect_with((), move |()| {
+        let wanted = Rc::new(());
+        let weak = Rc::downgrade(&wanted);
+        spawn_local(async move {
+            let mut search = BarSearch::new(&state.figure);
+            let step = || if weak.strong_count() > 0 { search.advance() } else { Some(Vec::new()) };
+            found.set(Some(in_slices(step).await.into()));
+        });
+        move || drop(wanted)
+    });
+    (*ranges).clone()
+}
+
+/// The first and the last of some values.
+fn values(figure: &Figure, indices: &Range<usize>, lang: Lang) -> String {
+    let [first, last] = [indices.start, indices.end - 1].map(|index| figure.value_text(index, lang));
+    if indices.len() > 1 { format!("{}–{last}", first.trim_end_matches(" ms")) } else { last }
+}
+
+/// The bar in words, for screen readers.
+pub(super) fn description(figure: &Figure, ranges: &[BarRange], lang: Lang) -> String {
+    let described = |range: &BarRange| {
+        [&values(figure, &range.indices, lang), lang.marks().colon, range.label.get(lang)].concat()
+    };
+    ranges.iter().map(described).collect::<Vec<_>>().join(lang.marks().semicolon)
+}
+
+/// A label in one line, or else in smaller letters in up to two. Where “tolerates 2” still does not fit, its number does.
+fn label(text: &str, extent: (f64, f64)) -> Vec<Shape> {
+    let line = |class, text: &str, row: f64| {
+        Shape::words(class, (extent.0.midpoint(extent.1), HEIGHT / 2.0 + row * LINE), text)
+    };
+    if fits(text, extent, 1.0) {
+        return vec![line(if fits(text, extent, SCALE) { "" } else { "figure-small" }, text, 0.0)];
+    }
+    let breaks = text
+        .char_indices()
+        .filter(|(_, letter)| *letter == ' ' || ('\u{4e00}'..='\u{9fff}').contains(letter));
+    let halves = breaks
+        .map(|(at, _)| (text[..at].trim(), text[at..].trim()))
+        .filter(|(first, second)| fits(first, extent, 1.0) && fits(second, extent, 1.0))
+        .min_by_key(|(first, second)| first.len().abs_diff(second.len()));
+    let numbers = Vec::from_iter(text.split(' ').filter(|word| word.parse::<u8>().is_ok()));
+    match (halves, &numbers[..]) {
+        (Some((first, second)), _) => {
+            vec![line("figure-small", first, -0.5), line("figure-small", second, 0.5)]
+        }
+        (None, [number]) if fits(number, extent, SCALE) => vec![line("", number, 0.0)],
+        (None, _) => Vec::new(),
+    }
+}
+
+/// Draws a bar of some width, with its values above it if it `is_for_slider`. A bar with one outcome is omitted.
+pub(super) fn shapes(
+    state: &State,
+    ranges: Option<&[BarRange]>,
+    width: f64,
+    is_for_slider: bool,
+    lang: Lang,
+) -> Vec<Shape> {
+    let band = |extent, tone, text: &str| {
+        let mut band = range_shape(extent, tone, Vec::new(), text, HEIGHT / BAND);
+        band.inside.extend(label(text, extent));
+        band
+    };
+    let Some(ranges @ [.., last]) = ranges else {
+        return vec![band((0.0, width), "tone-unknown", &said!(lang, "Simulating…"))];
+    };
+    let (figure, count) = (&state.figure, last.indices.end);
+    let extent = |range: &BarRange| {
+        [range.indices.start, range.indices.end].map(|index| width * index as f64 / count as f64).into()
+    };
+    if ranges.len() == 1 {
+        let ends = [("figure-values first", 0.0, 0), ("figure-values last", width, count - 1)];
+        let end = |(class, x, index)| Shape::words(class, (x, -6.0), figure.value_text(index, lang));
+        return ends.into_iter().filter(|_| is_for_slider).map(end).collect();
+    }
+    let mut order = Vec::from_iter(0..ranges.len());
+    order.sort_by_cached_key(|index| severity(ranges[*index].tone));
+    let mut shapes = Vec::new();
+    for range in order.into_iter().map(|index| &ranges[index]) {
+        let ((left, right), values) = (extent(range), values(figure, &range.indices, lang));
+        shapes.push(band((left, right), range.tone, range.label.get(lang)));
+        if is_for_slider && fits(&values, (left, right), 1.0) {
+            shapes.push(Shape::words("figure-values", (f64::midpoint(left, right), -6.0), values));
+        }
+    }
+    let current = ranges.iter().find(|range| range.indices.contains(&state.index()));
+    shapes.push(frame_shape(current.map(extent), HEIGHT / BAND));
+    shapes
+}

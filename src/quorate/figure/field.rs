@@ -1,0 +1,226 @@
+//! The fields that a figure can vary: their paths, and how a value changes the scenario's document.
+
+use crate::model::{SettingKind, Span};
+use crate::scenario::{Parameter, Refusal, Scenario, Words, as_ms, clipped, words};
+use crate::sweep::Axis;
+use crate::view::names;
+use serde_json::{Value, json};
+
+/// The value that stands for no fault, or for no flaw.
+pub(super) const NONE: &str = "none";
+
+/// The kinds of field that a figure can vary. A fault is given by its index in the document.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Field {
+    /// The number of nodes.
+    Nodes,
+    /// The time of a manual action, or of a client's first request.
+    ActionTime,
+    /// A weight, a threshold, the time of a fault or a setting.
+    Parameter(Parameter),
+    /// The delay of links, of disks, or of one message or timer.
+    Delay,
+    /// The first leader.
+    Leader,
+    /// Whether a fault happens.
+    FaultSwitch(usize),
+    /// The node or site that a fault of this kind hits.
+    Victim(usize, &'static str),
+    /// Whether the protocol has this flaw.
+    FlawSwitch(&'static str),
+    /// The only flaw of the protocol.
+    Flaw,
+}
+
+/// A field of a particular scenario.
+pub(super) struct Located {
+    pub field: Field,
+    /// Its name for the reader; empty for a parameter, which the page names.
+    pub name: Words,
+    /// Its value, if that is a number. Times are in µs.
+    pub own: Option<u64>,
+}
+
+/// Reads `on` and `off` as well as `true` and `false`.
+pub(super) fn as_switch(value: &Value) -> Option<bool> {
+    value.as_bool().or_else(|| ["off", "on"].iter().position(|word| value == word).map(|index| index == 1))
+}
+
+/// The index in a path such as `faults[2].from`, and what follows it.
+fn item<'a>(path: &'a str, list: &str) -> Option<(usize, &'a str)> {
+    let (index, rest) = path.strip_prefix(list)?.strip_prefix('[')?.split_once(']')?;
+    Some((index.parse().ok()?, rest))
+}
+
+/// Looks up the field of an axis in a scenario, whose `document` is given too.
+pub(super) fn locate(axis: &Axis, scenario: &Scenario, document: &Value) -> Result<Located, Words> {
+    let path = axis.path.as_str();
+    let of_parameter = || {
+        let parameter = Parameter::at_path(path, scenario)?;
+        let is_choice = matches!(kind(parameter, scenario), Some(SettingKind::Choice { .. }));
+        let own = parameter.value(scenario).filter(|_| !is_choice);
+        Some(Located { field: Field::Parameter(parameter), name: Words::default(), own })
+    };
+    let (field, name, own) = match path {
+        "nodes" => (Field::Nodes, words!("Nodes"), Some(scenario.weights.len() as u64)),
+        "leader" => (Field::Leader, words!("First leader"), None),
+        "flaws" => (Field::Flaw, words!("Flaw"), None),
+        _ => {
+            return of_fault(axis, scenario, document)
+                .or_else(|| of_flaw(path, scenario))
+                .or_else(|| of_delay(path, scenario, document))
+                .or_else(|| of_action(path, scenario))
+                .or_else(of_parameter)
+                .ok_or_else(|| unknown(path, scenario, document));
+        }
+    };
+    Ok(Located { field, name, own })
+}
+
+/// The kind of a fault in a document, if the reader can choose whom it hits.
+fn victim_kind(fault: &Value) -> Option<&'static str> {
+    ["crash", "pause", "partition"].into_iter().find(|kind| fault.get(kind).is_some())
+}
+
+fn of_fault(axis: &Axis, scenario: &Scenario, document: &Value) -> Option<Located> {
+    let (index, rest) = item(&axis.path, "faults")?;
+    let written = document["faults"].get(index)?;
+    if rest == ".enabled" || rest.is_empty() && axis.values.iter().any(|value| as_switch(value).is_some()) {
+        let fault = Parameter::at_path(&format!("faults[{index}]"), scenario)?.fault_in(scenario)?;
+        // Only the document has the name of a site that fails as a whole.
+        let name = match (written["crash"].as_str(), written["pause"].as_str()) {
+            (Some(site), _) if scenario.site(site).is_some() => words!("Crash of {site}", site),
+            (_, Some(site)) if scenario.site(site).is_some() => words!("Pause of {site}", site),
+            _ => Words::each(|lang| names::fault_title(&fault.kind, scenario.instances(), lang)),
+        };
+        return Some(Located { field: Field::FaultSwitch(index), name, own: None });
+    }
+    let kind = victim_kind(written).filter(|kind| rest.strip_prefix('.') == Some(kind))?;
+    let name = match kind {
+        "crash" => words!("What crashes"),
+        "pause" => words!("What is paused"),
+        _ => words!("What is cut off"),
+    };
+    Some(Located { field: Field::Victim(index, kind), name, own: None })
+}
+
+fn of_flaw(path: &str, scenario: &Scenario) -> Option<Located> {
+    let flaw = scenario.spec().flaws.iter().find(|flaw| path.strip_prefix("flaws.") == Some(flaw.id))?;
+    let name = words!("Flaw: {flaw}", flaw = Words::from(flaw.name));
+    Some(Located { field: Field::FlawSwitch(flaw.id), name, own: None })
+}
+
+fn of_delay(path: &str, scenario: &Scenario, document: &Value) -> Option<Located> {
+    let middle = |(least, most): (Span, Span)| least.0.midpoint(most.0);
+    let written = |delay: &Value| (as_ms(delay).or_else(|| as_ms(&delay[0])).unwrap_or(0.0) * 1e3) as u64;
+    let (name, own) = match (path, item(path, "latencies"), item(path, "faults")) {
+        ("network.delay", ..) => (words!("Network delay"), middle(scenario.network.delay.bounds())),
+        ("network.clients", ..) => (words!("Delay to clients"), middle(scenario.network.clients.bounds())),
+        ("disk", ..) => (words!("Disk latency"), middle(scenario.disk.bounds())),
+        (_, Some((index, ".delay")), _) => {
+            let latency = scenario.latencies.get(index)?;
+            let [one, other] = latency.between.clone();
+            let name = words!("Delay between {one} and {other}", one, other);
+            (name, middle((latency.delay.least, latency.delay.most)))
+        }
+        (.., Some((index, ".slow.by"))) => {
+            (words!("Added delay"), written(document["faults"][index]["slow"].get("by")?))
+        }
+        _ => {
+            if let Some((index, ".by")) = item(path, "by_hand") {
+                let own = Some(written(document["by_hand"][index].get("by")?));
+                return Some(Located { field: Field::Delay, name: words!("Added delay"), own });
+            }
+            let message = path.strip_prefix("network.delays.")?;
+            (words!("Delay of {message}", message), written(&document["network"]["delays"][message]))
+        }
+    };
+    Some(Located { field: Field::Delay, name, own: Some(own) })
+}
+
+fn of_action(path: &str, scenario: &Scenario) -> Option<Located> {
+    let time = match (item(path, "clients"), item(path, "by_hand")) {
+        (Some((index, ".start")), _) => scenario.clients.get(index)?.start,
+        (_, Some((index, ".at"))) => scenario.interventions.get(index)?.at()?,
+        _ => return None,
+    };
+    Some(Located { field: Field::ActionTime, name: words!("Time of the action"), own: Some(time.0) })
+}
+
+/// Refuses an unknown path with the paths of its kind.
+fn unknown(path: &str, scenario: &Scenario, document: &Value) -> Words {
+    let mut known = Vec::from_iter(Parameter::all(scenario).into_iter().map(|(path, _)| path));
+    for (index, fault) in document["faults"].as_array().into_iter().flatten().enumerate() {
+        let field = victim_kind(fault).or(fault.get("slow").map(|_| "slow.by"));
+        known.extend(field.map(|field| format!("faults[{index}].{field}")));
+    }
+    known.extend(scenario.spec().flaws.iter().map(|flaw| format!("flaws.{}", flaw.id)));
+    known.extend((0..scenario.latencies.len()).map(|index| format!("latencies[{index}].delay")));
+    known.extend(["network.delay", "network.clients"].map(str::to_owned));
+    known.retain(|own| own.split(['[', '.']).next().is_some_and(|field| path.starts_with(field)));
+    let (known, path) = (known.join(", "), clipped(path));
+    match known.is_empty() {
+        true => words!(
+            "`vary` must name `nodes`, `leader`, or a weight, threshold, setting, flaw, delay, fault or request time that this scenario has, but got `{path}`.",
+            path
+        ),
+        false => {
+            words!("`vary` must name a field of this scenario ({known}), but got `{path}`.", known, path)
+        }
+    }
+}
+
+pub(super) fn kind(parameter: Parameter, scenario: &Scenario) -> Option<&'static SettingKind> {
+    let Parameter::Setting(index) = parameter else { return None };
+    Some(&scenario.spec().settings.get(index)?.kind)
+}
+
+impl Field {
+    fn setting(self, scenario: &Scenario) -> Option<&'static SettingKind> {
+        if let Self::Parameter(parameter) = self { kind(parameter, scenario) } else { None }
+    }
+
+    /// Whether it is either on or off.
+    pub(super) fn is_switch(self, scenario: &Scenario) -> bool {
+        matches!(self, Self::FaultSwitch(_) | Self::FlawSwitch(_))
+            || matches!(self.setting(scenario), Some(SettingKind::Switch { .. }))
+    }
+
+    /// Whether it is a point in time.
+    pub(super) fn is_moment(self) -> bool {
+        self == Self::ActionTime || matches!(self, Self::Parameter(parameter) if parameter.fault().is_some())
+    }
+
+    /// Its units in one unit of the document: 1,000 for times, and otherwise 1.
+    pub(super) fn unit(self, scenario: &Scenario) -> u64 {
+        let is_span =
+            matches!(self.setting(scenario), Some(SettingKind::Span { .. } | SettingKind::Range { .. }));
+        if is_span || self.is_moment() || self == Self::Delay { 1_000 } else { 1 }
+    }
+
+    /// Writes one of the values of its axis into a document.
+    pub(super) fn set(self, axis: &Axis, document: &mut Value, value: &Value) -> Result<(), Refusal> {
+        match self {
+            Self::FaultSwitch(index) => document["faults"][index]["enabled"] = value.clone(),
+            Self::Victim(index, kind) => {
+                let fault = &mut document["faults"][index];
+                fault["enabled"] = (value != NONE).into();
+                if value != NONE {
+                    fault[kind] = if kind == "partition" { json!([[value]]) } else { value.clone() };
+                }
+            }
+            Self::FlawSwitch(id) => {
+                let mut flaws = document["flaws"].as_array().cloned().unwrap_or_default();
+                flaws.retain(|flaw| flaw != id);
+                flaws.extend((*value == true).then(|| id.into()));
+                document["flaws"] = flaws.into();
+            }
+            Self::Flaw => document["flaws"] = if value == NONE { json!([]) } else { json!([value]) },
+            Self::Nodes | Self::ActionTime | Self::Parameter(_) | Self::Delay | Self::Leader => {
+                axis.set(document, value)?;
+            }
+        }
+        Ok(())
+    }
+}

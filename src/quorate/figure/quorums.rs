@@ -1,0 +1,257 @@
+//! What a Quorums figure says about the nodes that are down, or about the two groups that the reader has picked.
+
+use super::{Figure, Statement};
+use crate::explain::{self, Tone};
+use crate::model::{Lang, NodeSet, Time};
+use crate::scenario::{Scenario, View, Words, words};
+use crate::sim::{Cluster, Frame, Moment, Progress};
+use crate::verdict::{Outcome, Peak, RunSummary};
+use crate::view::names;
+use crate::view::scene::survivors::{self, Survivors};
+use crate::view::scene::wording::Wording;
+use crate::view::scene::{has_one_threshold, picked_groups};
+
+/// The events that are simulated at a time on the way to a figure's moment.
+const STRIDE: u32 = 256;
+
+/// The moment of a run that a Quorums figure draws.
+#[doc(hidden)]
+#[non_exhaustive]
+pub struct QuorumPicture<'a> {
+    scenario: &'a Scenario,
+    run: &'a dyn Cluster,
+    frame: &'a Frame,
+}
+
+impl<'a> QuorumPicture<'a> {
+    /// The picture of a run that was moved to a frame.
+    #[must_use]
+    pub fn new(scenario: &'a Scenario, run: &'a dyn Cluster, frame: &'a Frame) -> Self {
+        Self { scenario, run, frame }
+    }
+
+    /// The nodes that are down after the reader has toggled some.
+    #[must_use]
+    pub fn down(&self, toggled: NodeSet) -> NodeSet {
+        survivors::down(self.frame, toggled)
+    }
+
+    /// Says for which phases the other nodes are enough; `None` if the run does not depend on quorums.
+    #[must_use]
+    pub fn survivors(&self, toggled: NodeSet) -> Option<Statement> {
+        let (layout, down) = (self.scenario.layout(), self.down(toggled));
+        let all = Survivors::of(&Wording::new(self.run, &layout, Lang::En), self.frame, down);
+        // Of several shards, the worst one is reported.
+        let left = all
+            .iter()
+            .min_by_key(|left| (left.rivals.is_none(), left.phases().count(), left.connected.len()))?;
+        if let Some(rivals) = left.rivals {
+            let [one, other] = [left.connected, rivals].map(listed);
+            let sentence = words!(
+                "one side ({one}) and the other ({other}) each have a quorum, so they can disagree",
+                one,
+                other
+            );
+            return Some(self.say(Tone::Bad, words!("rival quorums"), &sentence));
+        }
+        let (tone, label, verdict) = self.verdict(left);
+        let sentence = words!("{count}: {verdict}", count = self.count(left), verdict);
+        Some(if left.is_unsafe(self.run.spec()) {
+            self.say(
+                Tone::Bad,
+                words!("no overlap"),
+                &words!("{sentence}. Two quorums can miss each other", sentence),
+            )
+        } else if self.can_fork() {
+            self.say(
+                Tone::Bad,
+                words!("can fork"),
+                &words!("{sentence}. Two quorums may share no honest node", sentence),
+            )
+        } else {
+            self.say(tone, label, &sentence)
+        })
+    }
+
+    /// Whether the scenario's Byzantine nodes, or any one node, have all the votes that two quorums must share.
+    fn can_fork(&self) -> bool {
+        let (spec, Scenario { weights, thresholds, twins, quorums, .. }) = (self.run.spec(), self.scenario);
+        let votes = weights.iter().copied().map(u32::from);
+        let byzantine = twins.iter().map(|node| u32::from(weights[node.index()])).sum();
+        let limit = votes.clone().sum::<u32>() + votes.fold(byzantine, u32::max);
+        spec.byzantine.is_some()
+            && quorums.is_none()
+            && spec.must_meet.iter().any(|pair| thresholds[pair.a] + thresholds[pair.b] <= limit)
+    }
+
+    fn count(&self, Survivors { rule, up, connected, .. }: &Survivors) -> Words {
+        let [count, total] = [*connected, rule.voters()].map(|nodes| rule.identities(nodes).len());
+        let mut text = match (connected == up, count) {
+            (_, 0) if total == 1 => words!("the only voter is down"),
+            _ if total == 1 => words!("the only voter is up"),
+            (true, 1) => words!("1 of {total} nodes is up", total),
+            (true, _) => words!("{count} of {total} nodes are up", count, total),
+            (false, _) => words!("the best-connected group has {count} of {total} nodes", count, total),
+        };
+        if rule.weights().iter().any(|weight| *weight > 1) {
+            text = words!(
+                "{text}, with {votes} of {total} votes",
+                text,
+                votes = rule.weight(*connected),
+                total = rule.total()
+            );
+        }
+        match (2..self.scenario.weights.len()).contains(&total) {
+            true => words!("among {voters}, {text}", voters = listed(rule.voters()), text),
+            false => text,
+        }
+    }
+
+    /// The tone, the label and the clause for the phases that have a quorum.
+    fn verdict(&self, left: &Survivors) -> (Tone, Words, Words) {
+        let (rule, enough) = (&left.rule, Vec::from_iter(left.phases()));
+        if has_one_threshold(rule) || self.run.spec().phases.len() < rule.phases() {
+            let needed = rule.needed(0);
+            return match enough.is_empty() {
+                true => (Tone::Warn, words!("no quorum"), words!("too few for a quorum ({needed})", needed)),
+                false => (Tone::Good, words!("quorum"), words!("enough for a quorum ({needed})", needed)),
+            };
+        }
+        // One number cannot explain a custom or joint rule.
+        let is_counted = rule.next().is_none() && (0..rule.phases()).all(|phase| rule.other(phase).is_none());
+        let list = |is_enough: bool, has_numbers: bool| {
+            let phases = (0..rule.phases()).filter(|phase| enough.contains(phase) == is_enough);
+            let named = phases.map(|phase| match has_numbers {
+                true => words!("{phase} ({needed})", needed = rule.needed(phase), phase = self.phase(phase)),
+                false => self.phase(phase),
+            });
+            let join = |one, other| {
+                if is_enough {
+                    words!("{one} and {other}", one, other)
+                } else {
+                    words!("{one} or {other}", one, other)
+                }
+            };
+            named.reduce(join).unwrap_or_default()
+        };
+        let can = words!("enough to {phases}", phases = list(true, is_counted));
+        let cannot = match is_counted {
+            true => words!("too few to {phases}", phases = list(false, true)),
+            false => words!("no quorum to {phases}", phases = list(false, false)),
+        };
+        let phases = list(true, false);
+        match enough.len() {
+            0 => (Tone::Bad, words!("no quorum"), cannot),
+            count if count == rule.phases() => (Tone::Good, phases, can),
+            _ => (Tone::Warn, words!("{phases} only", phases), words!("{can}, {cannot}", can, cannot)),
+        }
+    }
+
+    /// The name of a phase, without a symbol such as “(R)”.
+    fn phase(&self, phase: usize) -> Words {
+        let name = self.run.spec().phases[phase].name;
+        Words::each(|lang| names::within(name.get(lang).split(['(', '（']).next().unwrap_or_default().trim()))
+    }
+
+    /// Says whether the reader's two groups are quorums, and what they share; `None` if there are none to pick.
+    #[must_use]
+    pub fn groups(&self, toggled: [NodeSet; 2]) -> Option<Statement> {
+        let layout = self.scenario.layout();
+        let (rule, groups) = picked_groups(&Wording::new(self.run, &layout, Lang::En), self.frame, toggled)?;
+        let [one, other] = groups.map(|(_, members)| members);
+        let shared = if one.and(other).is_empty() {
+            words!("they share no node")
+        } else {
+            words!("they share {nodes}", nodes = listed(one.and(other)))
+        };
+        let (tone, sentence) = match groups.map(|(phase, members)| rule.is_quorum(phase, members)) {
+            [true, true] => (
+                if one.and(other).is_empty() { Tone::Bad } else { Tone::Good },
+                words!("both groups are quorums, and {shared}", shared),
+            ),
+            [false, false] => (Tone::Plain, words!("neither group is a quorum yet")),
+            [is_first, _] => {
+                let (name, other_name) = if is_first { ("B", "A") } else { ("A", "B") };
+                (
+                    Tone::Plain,
+                    match rule.voters().minus(one.or(other)).is_empty() {
+                        true => words!(
+                            "group {name} is not a quorum yet, and every node that it could add is in group {other_name}",
+                            name,
+                            other_name
+                        ),
+                        false => words!("group {name} is not a quorum yet", name),
+                    },
+                )
+            }
+        };
+        Some(self.say(tone, shared, &sentence))
+    }
+
+    fn say(&self, tone: Tone, label: Words, clause: &Words) -> Statement {
+        let layout = self.scenario.layout();
+        let sentence = Words::each(|lang| {
+            layout.names(lang).apply(&explain::sentence(clause.get(lang).to_owned(), lang))
+        });
+        Statement { sentence, label, at: self.frame.at, tone: tone.class() }
+    }
+}
+
+fn listed(nodes: NodeSet) -> Words {
+    Words::each(|lang| names::nodes(nodes.iter(), lang))
+}
+
+impl Figure {
+    /// Sets the moment that the writer has asked for, whose faults a Quorums figure draws and counts.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_moment(self, moment: Option<Time>) -> Self {
+        Self { moment, ..self }
+    }
+
+    /// In a Quorums figure with faults, replaces the statement about the run with one about the picture.
+    pub(super) fn about_picture(
+        &self,
+        scenario: &Scenario,
+        run: &dyn Cluster,
+        of_run: Statement,
+    ) -> Statement {
+        if self.view != View::Quorums || self.written.faults.is_empty() {
+            return of_run;
+        }
+        let summary = RunSummary::of(run);
+        let at = self
+            .moment
+            .or_else(|| Some(Peak::of(run, &summary)?.at))
+            .unwrap_or(of_run.at)
+            .min(run.computed());
+        // The caller's run may be on show, so it cannot be moved.
+        let (mut copy, mut frame) = (scenario.run(), Frame::default());
+        while copy.computed() <= at && copy.advance(STRIDE) == Progress::Running {}
+        copy.seek(Moment::Time(at));
+        copy.frame(&mut frame);
+        let Some(drawn) = QuorumPicture::new(scenario, &*copy, &frame).survivors(NodeSet::EMPTY) else {
+            return of_run;
+        };
+        // Enough votes must not hide a failure that has another cause.
+        let is_out = summary.outages.iter().any(|outage| outage.covers(at));
+        let is_explained = match Outcome::of(run) {
+            Outcome::Fine => {
+                drawn.tone != Tone::Good.class()
+                    || !is_out && ![Tone::Warn, Tone::Bad].map(Tone::class).contains(&of_run.tone)
+            }
+            Outcome::Stuck => drawn.tone != Tone::Good.class(),
+            Outcome::Lost | Outcome::Unsafe | Outcome::Undecided => false,
+        };
+        if is_explained {
+            return Statement { at, ..drawn };
+        }
+        let of_run = match explain::severity(of_run.tone) <= explain::severity(Tone::Plain.class()) {
+            true => Statement { label: words!("outage"), tone: Tone::Mild.class(), ..of_run },
+            false => of_run,
+        };
+        let sentence =
+            words!("{count} Outcome of the run: {label}.", count = drawn.sentence, label = of_run.label);
+        Statement { sentence, at, ..of_run }
+    }
+}

@@ -1,0 +1,97 @@
+//! Counts the nodes of a Quorums figure that are up and can reach each other. Its picture and its sentence both use this.
+
+use super::figure::is_rule_unused;
+use super::trial::rules_without;
+use super::wording::Wording;
+use crate::model::{NodeId, NodeSet, Rule, Spec};
+use crate::quorum::apart;
+use crate::sim::{Frame, Health};
+
+/// What is left of the voters of one rule.
+pub(crate) struct Survivors {
+    pub rule: Rule,
+    /// The voters that are up.
+    pub up: NodeSet,
+    /// The best group of them: those that one node can ask for their votes.
+    pub connected: NodeSet,
+    /// Another such group that has no node in common with it, if each has a quorum that must overlap the other's.
+    pub rivals: Option<NodeSet>,
+}
+
+/// The nodes that are crashed or paused, after the reader has `toggled` some.
+pub(crate) fn down(frame: &Frame, toggled: NodeSet) -> NodeSet {
+    let down = frame.nodes.iter().filter(|node| (node.health != Health::Up) != toggled.contains(node.id));
+    down.map(|node| node.id).collect()
+}
+
+/// Whether any node is down, or any link cut.
+pub(crate) fn is_impaired(frame: &Frame, down: NodeSet) -> bool {
+    !down.is_empty() || frame.nodes.iter().any(|node| !node.unreachable.is_empty())
+}
+
+impl Survivors {
+    /// The count for each rule; none if the run does not depend on quorums of fixed voters.
+    pub(crate) fn of(words: &Wording, frame: &Frame, down: NodeSet) -> Vec<Self> {
+        if is_rule_unused(words, frame) || words.layout.is_unanimous || has_fallbacks(words) {
+            return Vec::new();
+        }
+        let all = NodeSet::full(frame.nodes.len());
+        let up = all.minus(down);
+        let is_open = |from: NodeId, to| !frame.nodes[from.index()].unreachable.contains(to);
+        let peers = |node| up.iter().filter(|peer| is_open(node, *peer) && is_open(*peer, node)).collect();
+        let mut groups: Vec<NodeSet> = up.iter().map(peers).chain([NodeSet::EMPTY]).collect();
+        groups.dedup();
+        // With a tie-breaker, the threshold depends on the group.
+        let rules: Vec<_> =
+            groups.iter().map(|group| rules_without(words, frame, all.minus(*group)).0).collect();
+        let count = |index: usize| {
+            let each = || {
+                groups
+                    .iter()
+                    .zip(&rules)
+                    .map(|(group, rules)| (group.and(rules[index].voters()), &rules[index]))
+            };
+            let (connected, rule) = each()
+                .rev()
+                .max_by_key(|(group, rule)| (phases(rule, *group).count(), rule.weight(*group)))?;
+            let must_meet = |a, b| {
+                words.spec.phases.is_empty()
+                    || words.spec.must_meet.iter().any(|pair| [(a, b), (b, a)].contains(&(pair.a, pair.b)))
+            };
+            let rivals = each().find(|(group, own)| {
+                group.and(connected).is_empty()
+                    && phases(rule, connected).any(|a| phases(own, *group).any(|b| must_meet(a, b)))
+            });
+            Some(Self {
+                rule: rule.clone(),
+                up: up.and(rule.voters()),
+                connected,
+                rivals: rivals.map(|(group, _)| group),
+            })
+        };
+        (0..rules[0].len()).filter_map(count).collect()
+    }
+
+    /// Whether the rule allows disjoint quorums of phases that must overlap.
+    pub(crate) fn is_unsafe(&self, spec: &Spec) -> bool {
+        let mut pairs = spec.must_meet.iter().filter(|pair| pair.a.max(pair.b) < self.rule.phases());
+        pairs.any(|pair| apart(&self.rule, pair.a, &self.rule, pair.b).is_some())
+    }
+
+    /// The phases for which the connected nodes are a quorum.
+    pub(crate) fn phases(&self) -> impl Iterator<Item = usize> {
+        phases(&self.rule, self.connected)
+    }
+}
+
+fn phases(rule: &Rule, nodes: NodeSet) -> impl Iterator<Item = usize> {
+    (0..rule.phases()).filter(move |phase| rule.is_quorum(*phase, nodes))
+}
+
+/// Whether other nodes stand in for the replicas of a key, as in a sloppy quorum.
+fn has_fallbacks(words: &Wording) -> bool {
+    let replicas = words.layout.groups.first().filter(|_| words.layout.copies.is_some());
+    replicas.is_some_and(|replicas| {
+        words.run.write_paths().iter().any(|change| !change.path.voters.minus(replicas.nodes).is_empty())
+    })
+}
