@@ -29,17 +29,35 @@ const LOCK: &str = r#""protocol": "lock-service", "weights": [1, 0, 0, 0], "dura
     "clients": [{"start": 400, "limit": 1, "target": "S2", "retry": 2000},
         {"start": 430, "limit": 1, "target": "S3", "retry": 2000}]"#;
 
+const REPLICATED_LOCK: &str = r#""protocol": "lock-service", "weights": [1, 1, 1, 0, 0, 0], "duration": 1000,
+    "by_hand": [{"timeout": "S1", "timer": "Election", "at": 20}], "settings": {"work": 100, "first-token": 33},
+    "network": {"delay": 10}, "faults": [{"pause": "S4", "from": 200, "until": 900}],
+    "clients": [{"start": 100, "limit": 1, "target": "S4", "retry": 3000},
+        {"start": 600, "limit": 1, "target": "S5", "retry": 3000}],
+    "story": [{"when": {"message": "Write", "from": "S4"}, "say": "A wakes up and still thinks it has the lock."}]"#;
+
 fn figure(fields: &str, vary: &str) -> Figure {
     let scenario = from_json(&format!(r#"{{"version": 1, {fields}}}"#)).expect("a scenario");
     Figure::new(&scenario, vary, View::Sequence).expect("a figure")
 }
 
 /// The diagram of a value, at rest or while it plays. Its texts must be inside the picture and clear of each other.
-fn drawn(figure: &Figure, index: usize, (size, lang): ((f64, f64), Lang), now: Option<Time>) -> Drawing {
+fn drawn(figure: &Figure, index: usize, look: ((f64, f64), Lang), now: Option<Time>) -> Drawing {
+    drawn_without("", figure, index, look, now)
+}
+
+fn drawn_without(
+    hide: &str,
+    figure: &Figure,
+    index: usize,
+    (size, lang): ((f64, f64), Lang),
+    now: Option<Time>,
+) -> Drawing {
     let scenario = figure.scenario(index);
     let run = &mut *Run::of(&scenario).cluster;
     let about = figure.statement(&scenario, run).at;
-    let mut sequence = SequenceFigure::new(figure, &scenario, run, (about, None), Excerpt::default());
+    let mut sequence =
+        SequenceFigure::new(figure, &scenario, run, (about, None), Excerpt { since: None, hide });
     let drawing = seen(&scenario, run, Moment::Time(now.unwrap_or(sequence.moment())), |mut sight| {
         (sight.size, sight.lang, sight.is_figure) = (size, lang, true);
         sequence.draw(&sight)
@@ -113,7 +131,7 @@ fn a_distant_voter_answers_once_and_visibly_later() {
     let top = |text| all.iter().find(|(own, _)| own == text).expect(text).1[1];
     assert!(top("RTT 24 ms") + 40.0 < top("RTT 140 ms") && top("RTT 24 ms") < top("ok after 26 ms"));
     assert!(!prose(&drawing).contains("append a"), "{all:?}");
-    assert!(texts_of(&drawing.over).iter().any(|(text, _)| text == "Some retries omitted."));
+    assert!(texts_of(&drawing.over).iter().any(|(text, _)| text == "Repeated messages omitted."));
 }
 
 #[test]
@@ -160,4 +178,53 @@ fn every_run_of_the_gallery_fits_a_figure() {
     for ((_, scenario), size) in alone.zip(SIZES.into_iter().cycle()) {
         drawn(&Figure::new(scenario, "none", View::Sequence).expect("a figure"), 0, (size, Lang::En), None);
     }
+}
+
+#[test]
+fn a_blocked_transaction_shows_the_crash_and_who_is_blocked() {
+    let note = r#""story": [{"when": {"message": "Prepare"}, "say": "S3 cannot back out."}]"#;
+    let figure = figure(&format!("{COMMIT}, {note}"), "faults[0].from=15,35,70");
+    for (index, blocked) in [1, 2, 0].into_iter().enumerate() {
+        for size in SIZES {
+            let drawing = drawn(&figure, index, (size, Lang::En), None);
+            let text = prose(&drawing);
+            assert_eq!(text.matches("blocked: in doubt").count(), blocked, "{size:?}: {text}");
+            assert!(blocked == 0 || text.contains("crashed"), "{size:?}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_lock_shows_both_grants_and_both_writes_and_says_that_it_omits_the_rest() {
+    let figure = figure(REPLICATED_LOCK, "flaws.no-fencing=off,on");
+    let common = ["granted · 33", "paused", "granted · 34", "write b", "write a · token 33", "A wakes up"];
+    for (index, ending) in ["rejected", "accepts stale token 33"].into_iter().enumerate() {
+        for size in [SIZES[0], SIZES[1], (700.0, 591.0), (360.0, 574.0)] {
+            let drawing = drawn(&figure, index, (size, Lang::En), None);
+            let text = prose(&drawing);
+            assert!(common.iter().chain([&ending]).all(|part| text.contains(part)), "{size:?}: {text}");
+            let is_marked = texts_of(&drawing.over).iter().any(|(text, _)| text.contains("main events only"));
+            assert_eq!(is_marked, !text.contains("read"), "{size:?}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_lock_plays_in_full_from_its_first_request() {
+    let figure = figure(REPLICATED_LOCK, "none");
+    let at = |ms| drawn(&figure, 0, (SIZES[0], Lang::En), Some(Time::ms(ms)));
+    assert!(!prose(&at(50)).contains("Election"));
+    assert!(prose(&at(155)).contains("read · token 33"));
+    assert!(texts_of(&at(155).over).iter().all(|(text, _)| !text.contains("Notes")));
+}
+
+#[test]
+fn hiding_a_request_hides_its_own_reply() {
+    let figure = figure(REPLICATED_LOCK, "none");
+    let counts = |hide| {
+        let all = texts_of(&drawn_without(hide, &figure, 0, ((360.0, 3000.0), Lang::En), None).under);
+        ["granted · 34", "ok"].map(|label| all.iter().filter(|(text, _)| text == label).count())
+    };
+    let [grants, oks] = counts("AppendEntries");
+    assert_eq!(counts("AppendEntries,Release"), [grants, oks - 1]);
 }

@@ -247,6 +247,11 @@ impl Reader<'_> {
         candidates.filter_map(|request| Some((misfit(*request)?, *request))).min().map(|(_, request)| request)
     }
 
+    fn sequence_number(&self, message: Fact) -> Option<u32> {
+        let names = self.spec.messages.get(usize::from(message.code))?.args;
+        names.iter().zip(message.args).find(|((name, _), _)| *name == "seq").map(|(_, number)| number)
+    }
+
     /// Reads a message that belongs to no declared kind of round.
     fn on_undeclared(&mut self, place: usize, record: &Record, fact: Fact) -> Option<usize> {
         let (from, to, tone) = (record.node, record.peer, self.tone(fact));
@@ -259,12 +264,18 @@ impl Reader<'_> {
             own.from == to && own.part == Part::Request
         };
         let earlier = || {
-            let mut unanswered = self.nodes[from.index()].unanswered.iter().rev().copied();
-            let is_undeclared =
-                |request: &usize| self.vocabulary.parts(self.out.messages[*request].fact).is_empty();
-            unanswered
-                .find(|request| is_open_request(request) && is_undeclared(request))
-                .filter(|_| tone != Tone::Plain)
+            let unanswered = self.nodes[from.index()].unanswered.iter().rev().copied();
+            let asked = |request: &usize| self.out.messages[*request].fact;
+            let mut open = unanswered.filter(|request| {
+                is_open_request(request) && self.vocabulary.parts(asked(request)).is_empty()
+            });
+            // Of several open requests, a reply names its own by repeating its sequence number.
+            let named = self.sequence_number(fact).and_then(|number| {
+                open.clone().find(|request| {
+                    asked(request).code != fact.code && self.sequence_number(asked(request)) == Some(number)
+                })
+            });
+            named.or_else(|| open.next().filter(|_| tone != Tone::Plain))
         };
         if let Some(request) =
             self.trigger().filter(is_open_request).or_else(earlier).filter(|_| !is_broadcast)

@@ -32,6 +32,10 @@ impl Feature {
         Self { first: record, last: record, worth, penalty: 0 }
     }
 
+    pub(crate) const fn across(records: &Range<usize>, worth: i32) -> Self {
+        Self { first: records.start, ..Self::at(records.end.saturating_sub(1), worth) }
+    }
+
     fn score(&self, records: &Range<usize>) -> i32 {
         match (records.contains(&self.first), records.contains(&self.last)) {
             (true, true) => self.worth,
@@ -83,6 +87,7 @@ impl Diagram {
                 (Some(Divider::Fault), _) => ROUND,
                 (_, Some(MarkKind::Fault(Some(_)))) => FAULT,
                 _ if recovers => FAULT,
+                _ if step.is_blocked && self.is_brief => once("blocked", OUTCOME),
                 _ => {
                     let notes = step.note.iter().chain(step.mark.iter().map(|mark| &mark.note));
                     let worth = |colour| if matches!(colour, Colour::Hue(_)) { WORDS } else { 2 * WORDS };

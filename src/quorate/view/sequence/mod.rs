@@ -13,7 +13,7 @@
 //! | headings and their colours | `headings` |
 //! | texts; the contents of menus | `words`; `details` |
 //! | logical clocks and causes | `clocks` |
-//! | the times in a figure; the part that it shows | `times`; `excerpts` |
+//! | the times in a figure; the part that it shows | `times`; `excerpts`, `outline` |
 
 mod bands;
 mod clients;
@@ -24,6 +24,7 @@ mod fold;
 mod headings;
 mod lanes;
 mod messages;
+mod outline;
 mod selection;
 mod steps;
 mod times;
@@ -31,6 +32,7 @@ pub(crate) mod window;
 mod words;
 
 pub use details::{MessageDetails, rules_of};
+pub(crate) use outline::Outline;
 pub use selection::unknown_kind;
 pub(crate) use words::Texts;
 
@@ -56,6 +58,8 @@ pub(crate) struct Scope<'a> {
     pub is_exact: bool,
     /// Whether to leave out a request that is sent again only because its answer is slow.
     pub omits_resent: bool,
+    /// The main events, if only those are drawn.
+    pub outline: Option<&'a Outline>,
     /// The writer's notes.
     pub notes: Vec<(NotePlace, String)>,
 }
@@ -102,6 +106,8 @@ pub(crate) struct Diagram {
     pub notes: Vec<StoryNote>,
     /// Whether it leaves out repeated requests that led to nothing.
     pub omits_retries: bool,
+    /// Whether it is a [brief](Outline::is_brief) outline.
+    pub is_brief: bool,
 }
 
 /// The lane of a client, of a node, or of several nodes that answer alike.
@@ -127,6 +133,8 @@ pub(crate) struct Step {
     pub order: Order,
     /// Whether everything before it is settled, so that an exchange can begin here.
     pub is_quiet: bool,
+    /// Whether its node finds that it cannot go on without an outcome that it does not know.
+    pub is_blocked: bool,
     /// The arrows that end here.
     pub inbound: Vec<usize>,
     /// Whether an arrow begins here.

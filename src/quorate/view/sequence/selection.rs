@@ -60,6 +60,9 @@ impl Selection {
         let is_drawn = |message: &Message| {
             let request = message.request.map(|request| &all.messages[request]);
             scope.records.contains(&message.sent)
+                && scope.outline.is_none_or(|own| {
+                    message.sent < own.complete_until || own.messages.contains(&message.sent)
+                })
                 && !is_hidden(message)
                 && request.is_none_or(|request| {
                     !is_hidden(request) && (request.sent >= start || message.is_counted)
@@ -75,7 +78,9 @@ impl Selection {
             let name = round.kind.and_then(|kind| kind.requests.first());
             let is_unsent = round.request.is_none()
                 && !names(scope.hide).any(|own| name.is_some_and(|name| name.eq_ignore_ascii_case(own)));
-            has_arrow && is_asked || scope.records.contains(&round.start) && (is_asked || is_unsent)
+            let begins = scope.records.contains(&round.start)
+                && scope.outline.is_none_or(|own| round.start < own.complete_until);
+            has_arrow && is_asked || begins && (is_asked || is_unsent)
         });
         let rounds: Vec<bool> = rounds.collect();
         let of_rounds = messages.iter().zip(&all.messages);

@@ -15,6 +15,8 @@ use std::collections::BTreeMap;
 
 /// The shortest idle time that is cut out, and the same as a multiple of the usual message delay.
 const IDLE_MIN: (Span, u64) = (Span::ms(25), 4);
+/// The rule by which a participant of any commit protocol keeps waiting for the outcome.
+pub(super) const BLOCKING_RULE: &str = "InDoubt";
 
 /// Something that the diagram shows. Those of one record are drawn in this order.
 #[derive(Clone, Copy)]
@@ -95,7 +97,8 @@ impl<'a> Builder<'a> {
             .collect();
         delays.sort_by_cached_key(|delay| *delay);
         let idle = IDLE_MIN.0.max(Span(IDLE_MIN.1 * delays.get(delays.len() / 2).copied().unwrap_or(0)));
-        let out = Diagram { omits_retries, ..Diagram::default() };
+        let is_brief = scope.outline.is_some_and(|outline| outline.is_brief);
+        let out = Diagram { omits_retries, is_brief, ..Diagram::default() };
         let (now, waiting, shared, calls, pending, open, has_failed, stopped, own_event) = Default::default();
         Self {
             words,
@@ -206,7 +209,12 @@ impl<'a> Builder<'a> {
         let (mut last_asked, mut omitted) = (vec![0; self.roles.len()], Vec::new());
         self.trace.first(records.clone(), &sieve, &mut |place, record| {
             let is_of_client = matches!(record.kind, Call | Return | Unheard);
-            if !is_of_client || !self.is_folded(place) {
+            let is_minor = self.scope.outline.is_some_and(|own| {
+                place >= own.complete_until
+                    && (is_of_client
+                        || record.kind == Kind::Because && !own.events.contains(&self.trace.event_of(place)))
+            });
+            if !is_minor && (!is_of_client || !self.is_folded(place)) {
                 let arrival =
                     (record.kind == Call).then(|| self.arrival_of(place, &mut last_asked)).flatten();
                 if let Some(event) = arrival.and_then(|arrival| self.fruitless_retry(record, arrival)) {
@@ -253,7 +261,7 @@ impl<'a> Builder<'a> {
         let is_after_cut = self.out.steps.last().is_some_and(|last| last.divider == Some(Divider::Cut))
             || self.out.steps.iter().all(|step| step.divider.is_some());
         let is_quiet = order == Order::All && self.open == 0 && !self.has_failed && self.pending.is_empty();
-        if at - self.now >= self.idle && !is_after_cut {
+        if at - self.now >= self.idle && !is_after_cut && !self.out.is_brief {
             let text = said!(self.words.lang, "+{ms} ms", ms = (at - self.now).as_ms().round());
             self.divide(record, Divider::Cut, text);
         }
@@ -408,6 +416,7 @@ impl<'a> Builder<'a> {
         let step = is_own.unwrap_or_else(|| self.step(lane, place));
         let (is_merged, comma) = (self.lanes.is_merged(lane), self.words.lang.marks().comma);
         let own = &mut self.out.steps[step];
+        own.is_blocked |= self.words.spec.rules[usize::from(rule.code)].name == BLOCKING_RULE;
         let mark = if is_own.is_some() { own.own_vote.as_mut() } else { own.mark.as_mut() };
         match mark.filter(|mark| mark.event == event) {
             Some(mark) if is_merged || mark.note.text == text => {}
@@ -415,6 +424,7 @@ impl<'a> Builder<'a> {
             Some(mark) => mark.note.text = format!("{}{comma}{text}", mark.note.text),
             None => {
                 let colour = own.inbound.last().map(|arrow| self.out.arrows[*arrow].colour);
+                let colour = own.is_blocked.then_some(Colour::Bad).or(colour);
                 self.note(step, text, colour.unwrap_or(Colour::Hue(0)));
             }
         }

@@ -45,7 +45,7 @@ impl Diagram {
                 note.text = timed(&note.text);
             }
             // On the lane, it leaves room for the words about what the node does next.
-            if recovers && !is_upright && step.mark.is_none() {
+            if recovers && !is_upright && !self.is_brief && step.mark.is_none() {
                 step.mark =
                     step.note.take().map(|note| Mark { kind: MarkKind::Plain, note, event: step.event });
             }

@@ -1,7 +1,7 @@
 //! The sequence diagram of a figure, which has a fixed size and cannot scroll.
 //!
-//! At rest it shows the whole run, or else its best [excerpt](excerpts). While it plays, it uncovers diagrams that
-//! are laid out in advance, page by page, so that nothing moves.
+//! At rest it shows the whole run, or else its best [excerpt](excerpts) or its [`Outline`]. While it plays, it uncovers
+//! diagrams that are laid out in advance, page by page, so that nothing moves.
 
 use super::super::{Drawing, Excerpt, Sight};
 use super::frame::Frame;
@@ -17,7 +17,7 @@ use crate::sim::{Cluster, FaultKind, Intervention, Kind};
 use crate::view::scene::geometry::Point;
 use crate::view::scene::wording::Wording;
 use crate::view::sequence::excerpts::{self, Feature};
-use crate::view::sequence::{Diagram, Divider, NotePlace, Scope, window};
+use crate::view::sequence::{Diagram, Divider, NotePlace, Outline, Scope, window};
 use std::ops::Range;
 
 /// The size beyond which a diagram may be zoomed. Up to it, more room shows more of the run.
@@ -45,6 +45,7 @@ pub struct SequenceFigure {
     has_slow_links: bool,
     /// The moments that the writer or the sentence asks for.
     requested: Vec<Feature>,
+    outline: Option<Outline>,
     /// The times at which something is drawn, in order.
     times: Vec<Time>,
     moment: Time,
@@ -58,9 +59,13 @@ fn first_record(run: &dyn Cluster, at: Time) -> usize {
     at.0.checked_sub(1).map_or(0, |before| run.trace().after(Time(before)))
 }
 
+fn has_client_nodes(words: &Wording) -> bool {
+    words.layout.groups.iter().any(|group| group.body == Body::Client)
+}
+
 /// The messages that are hidden by default: where the clients are nodes, those that replicate their servers' log.
 fn internal_messages(words: &Wording) -> String {
-    let has_clients = words.layout.groups.iter().any(|group| group.body == Body::Client);
+    let has_clients = has_client_nodes(words);
     let kinds = words.spec.rounds.iter().flat_map(|table| table.kinds);
     let requests =
         kinds.filter(|kind| has_clients && kind.log.is_some()).filter_map(|kind| kind.requests.first());
@@ -103,12 +108,13 @@ impl SequenceFigure {
             has_slow_links: scenario.sites.len() > 1
                 || run.plan().faults.iter().any(|fault| matches!(fault.kind, FaultKind::Slow { .. })),
             requested: Vec::new(),
+            outline: None,
             times: Vec::new(),
             moment: about,
             look: Default::default(),
             pages: Vec::new(),
         };
-        let diagram = own.diagram(&words, own.records.clone(), usize::MAX);
+        let diagram = own.diagram(&words, own.records.clone(), usize::MAX, None);
         let steps = &diagram.steps;
         let is_quiet = |step: &usize| {
             steps[*step].is_quiet || *step > 0 && steps[step - 1].divider == Some(Divider::Cut)
@@ -118,6 +124,8 @@ impl SequenceFigure {
         let call = trace.of_kind(Kind::Call).next().map(|(_, call)| call.at());
         let actions =
             scenario.interventions.iter().filter(|action| !matches!(action, Intervention::PutOff { .. }));
+        // Where the clients are nodes, an action before their first request only prepares their servers.
+        let actions = actions.filter(|_| call.is_none() || !has_client_nodes(&words));
         let staged = faults.chain(actions.filter_map(|action| action.at())).chain(call);
         if let Some(staged) =
             staged.min().map(|first| first.min(first_note.unwrap_or(first))).filter(|_| since.is_none())
@@ -134,12 +142,14 @@ impl SequenceFigure {
         let worth = |is_requested: bool| if is_requested { excerpts::REQUESTED } else { excerpts::WORDS };
         let subject = drawn().rfind(|step| step.at <= at.unwrap_or(about));
         own.requested.extend(subject.map(|step| Feature::at(step.record, worth(at.is_some()))));
+        let mut outline = Outline::of_blocking(run, &own.records);
         // Without rounds, only the sentence tells which message decides the run.
         if drawn().all(|step| step.heading.is_none()) {
             let mut answers = drawn().rev().filter(|step| {
                 step.at <= about && step.mark.as_ref().is_some_and(|mark| !mark.note.text.is_empty())
             });
             if let Some(last) = answers.next() {
+                outline = outline.or_else(|| Outline::of_rivals(&diagram, run, &own.rounds, last));
                 // The same node's previous answer often explains it.
                 let previous = answers.find(|step| step.lane == last.lane);
                 own.requested.push(diagram.feature(last, last, excerpts::OUTCOME));
@@ -147,6 +157,13 @@ impl SequenceFigure {
             }
         }
         own.requested.push(Feature::at(own.records.start, worth(since.is_some())));
+        if let Some(mut outline) = outline.filter(|_| at.is_none()) {
+            own.notes.iter().for_each(|(place, _)| outline.add_note(run, &own.rounds, *place));
+            outline.records =
+                outline.records.start.max(own.records.start)..outline.records.end.min(own.records.end);
+            own.requested.push(Feature::across(&outline.records, excerpts::OUTCOME));
+            own.outline = Some(outline);
+        }
         own
     }
 
@@ -186,8 +203,7 @@ impl SequenceFigure {
         let words = Wording::new(sight.run, sight.layout, sight.lang);
         let look = (sight.size, sight.zoom, sight.lang);
         if self.pages.is_empty() || self.look != look {
-            (self.look, self.pages) =
-                (look, vec![self.best(&words, sight, self.records.clone(), usize::MAX)]);
+            (self.look, self.pages) = (look, vec![self.at_rest(&words, sight)]);
         }
         let now = Some(sight.frame.at).filter(|now| *now < self.moment);
         let page = now.map_or(0, |now| self.page_at(&words, sight, now));
@@ -205,6 +221,24 @@ impl SequenceFigure {
         drawing
     }
 
+    /// The page at rest: the most detailed one that has all main events.
+    fn at_rest(&self, words: &Wording, sight: &Sight) -> Sequence {
+        let excerpt = self.best(words, sight, self.records.clone(), usize::MAX, None);
+        let is_cut = |own: &&Outline| {
+            own.records.start < excerpt.records.start || excerpt.records.end < own.records.end
+        };
+        let Some(brief) = self.outline.as_ref().filter(is_cut) else { return excerpt };
+        let best = |own: &Outline| self.best(words, sight, own.records.clone(), usize::MAX, Some(own));
+        let mut page = best(&brief.detailed(sight.run, &self.rounds));
+        if page.records != brief.records || page.frame.is_upright && sight.size.0 >= NARROW {
+            page = best(brief);
+        }
+        // Playback leaves this page where it begins to omit something.
+        let end = page.records.end.min(brief.complete_until).max(self.records.start);
+        page.records = page.records.start.min(end)..end;
+        page
+    }
+
     /// The index of the page for a time. The pages before and after the one at rest follow each other without a gap.
     fn page_at(&mut self, words: &Wording, sight: &Sight, now: Time) -> usize {
         let record =
@@ -217,8 +251,8 @@ impl SequenceFigure {
         };
         while rest.contains(&record) {
             let page =
-                self.pages.iter().position(|page| page.records.start == rest.start).unwrap_or_else(|| {
-                    self.pages.push(self.best(words, sight, rest.clone(), 1));
+                self.pages.iter().position(|page| page.records.contains(&rest.start)).unwrap_or_else(|| {
+                    self.pages.push(self.best(words, sight, rest.clone(), 1, None));
                     self.pages.len() - 1
                 });
             rest.start = self.pages[page].records.end;
@@ -230,10 +264,17 @@ impl SequenceFigure {
     }
 
     /// The best page within some records that begins at one of their first `starts` boundaries.
-    fn best(&self, words: &Wording, sight: &Sight, records: Range<usize>, starts: usize) -> Sequence {
-        let mut whole = self.page(words, sight, records.clone(), sight.size.0 < NARROW);
+    fn best(
+        &self,
+        words: &Wording,
+        sight: &Sight,
+        records: Range<usize>,
+        starts: usize,
+        outline: Option<&Outline>,
+    ) -> Sequence {
+        let mut whole = self.page(words, sight, records.clone(), sight.size.0 < NARROW, outline);
         if !whole.fits_across(sight) && !whole.diagram.notes.is_empty() {
-            whole = self.page(words, sight, records.clone(), true);
+            whole = self.page(words, sight, records.clone(), true, outline);
         }
         if whole.fits() || records.is_empty() {
             return whole;
@@ -254,7 +295,7 @@ impl SequenceFigure {
             if length <= room
                 && !failed.iter().any(|part| excerpt.start == part.start && part.end <= excerpt.end)
             {
-                let page = self.page(words, sight, excerpt.clone(), frame.is_upright);
+                let page = self.page(words, sight, excerpt.clone(), frame.is_upright, outline);
                 if page.fits() {
                     return page;
                 }
@@ -262,10 +303,16 @@ impl SequenceFigure {
                 room *= TOLERANCE.1;
             }
         }
-        self.page(words, sight, records.start..boundaries[1].0, frame.is_upright)
+        self.page(words, sight, records.start..boundaries[1].0, frame.is_upright, outline)
     }
 
-    fn diagram(&self, words: &Wording, records: Range<usize>, lanes_max: usize) -> Diagram {
+    fn diagram(
+        &self,
+        words: &Wording,
+        records: Range<usize>,
+        lanes_max: usize,
+        outline: Option<&Outline>,
+    ) -> Diagram {
         let notes = self.notes.iter().map(|(place, say)| (*place, words.names.authored(say.get(words.lang))));
         let (hide, notes, shown) = (self.hide.as_str(), notes.collect(), NodeSet::EMPTY);
         let scope = Scope {
@@ -276,40 +323,44 @@ impl SequenceFigure {
             shown,
             is_exact: false,
             omits_resent: self.has_slow_links,
+            outline,
             notes,
         };
         Diagram::of(words, &self.rounds, &scope)
     }
 
     /// Lays out some records, whether or not they fit.
-    fn page(&self, words: &Wording, sight: &Sight, records: Range<usize>, is_upright: bool) -> Sequence {
+    fn page(
+        &self,
+        words: &Wording,
+        sight: &Sight,
+        records: Range<usize>,
+        is_upright: bool,
+        outline: Option<&Outline>,
+    ) -> Sequence {
         let (lang, zoom) =
             (sight.lang, sight.zoom.min(sight.size.0 / UNZOOMED.0).min(sight.size.1 / UNZOOMED.1).max(1.0));
         let (width, height) = (sight.size.0 / zoom, sight.size.1 / zoom);
-        let mut diagram = self.diagram(words, records.clone(), Frame::lanes_max(is_upright, width, height));
+        let mut diagram =
+            self.diagram(words, records.clone(), Frame::lanes_max(is_upright, width, height), outline);
         diagram.add_times(sight.run, lang, is_upright);
         if self.has_slow_links && !sight.run.history().operations().is_empty() {
             diagram.add_round_trips(sight.run, &self.rounds, lang);
         }
         let count = diagram.notes.len();
         notes::wrap(&mut diagram, width, if is_upright { 1 } else { count });
-        let is_cut = records != self.records || self.is_excerpt;
+        let is_cut = records != self.records || self.is_excerpt || outline.is_some();
         let omitted =
             diagram.steps.first().zip(diagram.steps.last()).filter(|_| is_cut).map(|(first, last)| {
-                let (from, to, all) = (first.at.as_ms().floor(), last.at.as_ms().ceil(), self.notes.len());
-                match count < all {
-                    true => said!(
-                        lang,
-                        "Excerpt: {from}–{to} ms. Notes shown: {count} of {all}.",
-                        from,
-                        to,
-                        count,
-                        all
-                    ),
+                let (from, to) = (first.at.as_ms().floor(), last.at.as_ms().ceil());
+                match outline.is_some() {
+                    true => said!(lang, "Excerpt: {from}–{to} ms, main events only.", from, to),
                     false => said!(lang, "Excerpt: {from}–{to} ms.", from, to),
                 }
             });
-        let sight = Sight { excerpt: Excerpt { since: None, hide: &self.hide }, ..*sight };
+        // An outline omits more than the hidden messages, so a list of them would mislead.
+        let hide = if outline.is_some() { "" } else { &self.hide };
+        let sight = Sight { excerpt: Excerpt { since: None, hide }, ..*sight };
         let key = Key::new(&diagram, &sight, omitted, false, width);
         let (frame, layout) =
             super::arranged(&diagram, is_upright, (width, height - key.height()), Overflow::Fits);

@@ -66,7 +66,7 @@ impl Key {
                 say(said!(lang, "Highlighted: what led to this event."));
             }
             Clocks::None if sight.is_figure && diagram.omits_retries => {
-                say(said!(lang, "Some retries omitted."))
+                say(said!(lang, "Repeated messages omitted."))
             }
             Clocks::None if sight.is_figure => {}
             Clocks::None if diagram.omits_retries && !omits_heartbeats => {

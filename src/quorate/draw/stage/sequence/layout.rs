@@ -15,6 +15,8 @@ const UPRIGHT_HOP: f64 = 32.0;
 const CLIENT_HOP: f64 = 16.0;
 /// The length of a message in a picture that has too little room.
 const TIGHT_HOP: f64 = 18.0;
+/// The same in a brief outline, if time runs downwards.
+const FLAT_HOP: f64 = 8.0;
 /// The size of a cell of the skyline, and the least distance between two texts.
 const CELL: f64 = 1.0;
 const GAP: f64 = 4.0;
@@ -72,8 +74,11 @@ impl Layout {
                 (0..diagram.headings.len()).for_each(|heading| layout.open_gap(diagram, frame, heading));
                 layout
             };
-            let roomy = Some(placed(UPRIGHT_HOP)).filter(|layout| layout.end <= frame.start + frame.row);
-            return roomy.unwrap_or_else(|| placed(TIGHT_HOP));
+            let fitting = |hop| Some(placed(hop)).filter(|layout| layout.end <= frame.start + frame.row);
+            return fitting(UPRIGHT_HOP).unwrap_or_else(|| match diagram.is_brief {
+                true => fitting(TIGHT_HOP).unwrap_or_else(|| placed(FLAT_HOP)),
+                false => placed(TIGHT_HOP),
+            });
         }
         let mut best = Placer::new(diagram, frame, HOPS[HOPS.len() - 1]).place_all();
         // Steep arrows are easier to follow than a second row.

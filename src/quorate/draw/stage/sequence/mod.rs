@@ -206,6 +206,7 @@ impl Sequence {
             shown: sight.shown,
             is_exact: wants_clocks,
             omits_resent: false,
+            outline: None,
             notes: Vec::new(),
         };
         let mut diagram = Diagram::of(words, rounds, &scope);

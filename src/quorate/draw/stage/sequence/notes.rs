@@ -44,7 +44,10 @@ impl Sequence {
         let time = (self.layout.places[note.step].arrive, self.frame.lane(0) - 10.0);
         // Half a lane before the receiver, the point cannot be mistaken for an event on a lane between.
         ends.map_or(time, |(from, to)| {
-            along(from, to, (1.0 - self.frame.pitch / 2.0 / (to.1 - from.1).abs()).max(0.5))
+            let half = self.frame.pitch / 2.0 / (to.1 - from.1).abs();
+            // A flat arrow ends under the receiver's mark, so its point is near the sender.
+            let is_flat = self.frame.is_upright && self.diagram.is_brief;
+            along(from, to, if is_flat { half.min(0.5) } else { (1.0 - half).max(0.5) })
         })
     }
 
