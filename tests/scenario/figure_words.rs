@@ -84,7 +84,7 @@ fn a_blocked_commit_differs_from_one_that_ends_before_the_crash() {
     let commit = r#""protocol": "two-phase-commit", "nodes": 3, "duration": 300, "network": {"delay": 10},
         "clients": [{"start": 10, "limit": 1, "target": "S2", "asks": "pair", "retry": 3000}], "faults": [{"crash": "S1", "from": 35}]"#;
     let figure = figure(commit, "faults[0].from=35,70");
-    assert_eq!(ranges(&figure), "35 ms: blocked (warn); 70 ms: commits (mild)");
+    assert_eq!(ranges(&figure), "35 ms: blocked (warn); 70 ms: commits (plain)");
     assert_eq!(
         sentence(&figure, 0),
         "The transaction is blocked: S2 and S3 voted yes, and can neither commit nor abort alone."

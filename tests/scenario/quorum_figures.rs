@@ -72,7 +72,7 @@ fn only_votes_that_can_be_gathered_count() {
             r#""partition": [["S1", "S2"]]"#,
             "each have a quorum",
         ),
-        (r#""thresholds": {"elect": 2, "commit": 2}"#, r#""crash": "S1""#, "need not overlap"),
+        (r#""thresholds": {"elect": 2, "commit": 2}"#, r#""crash": "S1""#, "can miss each other"),
     ] {
         let scenario = read("raft", &format!(r#"{fields}, "faults": [{{{fault}, "from": 400}}]"#));
         let said = statement(&figure(&scenario, "none"), 0).sentence;

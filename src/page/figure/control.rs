@@ -76,7 +76,7 @@ pub(super) fn Picker(PickerProps { panel, state: ByAddress(state), ranges }: &Pi
             />
         }
     } else if count == 2 {
-        let on = usize::from(control.value(0) != "true");
+        let on = usize::from(figure.value_text(0, Lang::En) != "on");
         html! {
             <div class="figure-switch">
                 { for choices }

@@ -25,7 +25,7 @@ pub(super) fn assign(
             if found.is_empty() {
                 let item = clipped(&plain(&item));
                 return Err(words!(
-                    "`captions[{caption}].values` has {item}, but `vary` has no such value.",
+                    "`captions[{caption}].values` has {item}, but `vary` has no such value. Write a range as 3..5.",
                     caption,
                     item
                 ));

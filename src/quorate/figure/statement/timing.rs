@@ -59,7 +59,7 @@ impl Run<'_> {
                 _ => return None,
             };
         let sentence = words!("{what}, but then {stoppage}", what, stoppage = stoppage.sentence.clone());
-        Some(Statement { sentence, label, at, tone: MILD })
+        Some(Statement { sentence, label, at, tone: PLAIN })
     }
 
     /// The latency of the slowest write during a fault, or else of the last write, if the figure is about delays and no
