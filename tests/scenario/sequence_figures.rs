@@ -228,3 +228,14 @@ fn hiding_a_request_hides_its_own_reply() {
     let [grants, oks] = counts("AppendEntries");
     assert_eq!(counts("AppendEntries,Release"), [grants, oks - 1]);
 }
+
+#[test]
+fn an_excerpt_shows_the_violation_that_its_sentence_is_about() {
+    for id in ["lock-service/careless-release", "pbft/trusts-one-reply"] {
+        let figure = Figure::new(find(id).expect(id), "none", View::Sequence).expect(id);
+        for size in SIZES {
+            let text = prose(&drawn(&figure, 0, (size, Lang::En), None));
+            assert!(text.contains("violated"), "{id} in {size:?}: {text}");
+        }
+    }
+}

@@ -3,7 +3,7 @@
 
 use super::app::loading::fetch_next;
 use crate::host::Host;
-use crate::host::asked::{View, query};
+use crate::host::asked::View;
 use crate::host::sliced::in_slices;
 use crate::words::{self, say};
 use quorate::scenario::{Review, Scenario, Words, is_short, read};
@@ -26,7 +26,7 @@ pub(super) async fn notify_of_mistake(host: Host, opened: Rc<Scenario>) {
         host.complain(texts.join(lang.marks().space));
     }
     // A Sequence figure omits the notes that its run does not reach.
-    if host.page().asked().view == Some(View::Sequence) && query().is_some_and(|query| query.has("vary")) {
+    if host.page().asked().view == Some(View::Sequence) && host.page().asked().is_figure {
         return;
     }
     // Tests check the stories of the gallery.

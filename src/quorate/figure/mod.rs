@@ -16,10 +16,10 @@ mod statement;
 pub use bar::{BarRange, BarSearch};
 pub use control::{Control, vary_of};
 pub use field::Field;
-#[doc(hidden)]
 pub use quorums::QuorumPicture;
 pub use statement::Statement;
 
+use crate::model::Time;
 use crate::scenario::{Parameter, Scenario, View, Words, words};
 use crate::sim::Cluster;
 
@@ -32,7 +32,7 @@ pub struct Figure {
     caption_of: Vec<Option<usize>>,
     view: View,
     /// The moment that the writer has asked for.
-    moment: Option<crate::model::Time>,
+    moment: Option<Time>,
 }
 
 impl Figure {

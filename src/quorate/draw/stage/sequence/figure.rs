@@ -148,7 +148,11 @@ impl SequenceFigure {
             let mut answers = drawn().rev().filter(|step| {
                 step.at <= about && step.mark.as_ref().is_some_and(|mark| !mark.note.text.is_empty())
             });
-            if let Some(last) = answers.next() {
+            // An answer that does not cause the violation must not displace it.
+            let violation = run.violations().first().filter(|violation| violation.at <= about);
+            if let Some(last) =
+                answers.next().filter(|last| violation.is_none_or(|violation| violation.at == last.at))
+            {
                 outline = outline.or_else(|| Outline::of_rivals(&diagram, run, &own.rounds, last));
                 // The same node's previous answer often explains it.
                 let previous = answers.find(|step| step.lane == last.lane);
