@@ -40,7 +40,7 @@ test("names make a row of choices", async ({ page, article }) => {
   await expect(choices.getByRole("button", { pressed: true })).toHaveText("East");
   await choices.getByRole("button", { name: "West" }).click();
   await expect(sentence).toHaveText("East stays available.");
-  await expect(frame.locator(".range text")).toHaveText(["available", "writes stop"]);
+  await expect(frame.locator(".range title")).toHaveText(["available", "writes stop"]);
 });
 
 test("a bar with one outcome is omitted, and the sentence can be hidden", async ({ page, article }) => {
