@@ -20,6 +20,7 @@ mod number;
 mod range;
 mod scale;
 mod slider;
+mod text_box;
 mod virtual_list;
 
 pub(crate) use choice::{Picker, Segments, Toggle};
@@ -34,6 +35,7 @@ pub(crate) use number::NumberBox;
 pub(crate) use range::RangeSlider;
 pub(crate) use scale::Scale;
 pub(crate) use slider::Slider;
+pub(crate) use text_box::TextBox;
 pub(crate) use virtual_list::{Axis, use_virtual_list};
 
 use crate::host::Host;

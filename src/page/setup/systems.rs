@@ -2,7 +2,7 @@
 
 use super::strategy::Strategy;
 use super::{PartProps, fold};
-use crate::controls::{Picker, input_value};
+use crate::controls::{Picker, TextBox};
 use crate::host::{ByAddress, Host};
 use crate::platform::worker::{Heard, Job};
 use crate::words::{self, say};
@@ -264,21 +264,19 @@ fn Own(props: &PartProps) -> Html {
     let written = |place: usize| rule.other(place).map(ToString::to_string).unwrap_or_default();
     let row = |(place, phase): (usize, &quorate::model::PhaseWord)| {
         let (host, trouble, shown) = (props.host.clone(), trouble.setter(), ByAddress(Rc::clone(scenario)));
-        let onchange = Callback::from(move |event: Event| {
-            let text = input_value(&event);
-            match Quorums::with_rule(&shown.0, place, &text) {
+        let on_change =
+            Callback::from(move |text: String| match Quorums::with_rule(&shown.0, place, &text) {
                 Ok(quorums) => {
                     trouble.set(None);
                     host.act(Action::Edit(Edit::Quorums(quorums), None));
                 }
                 Err(refusal) => trouble.set(Some(refusal.sentence(lang))),
-            }
-        });
+            });
         let label = words::capital(phase.name.get(lang));
         html! {
             <div key={phase.id} class="row">
                 <span class="row-label">{ label.clone() }</span>
-                <input type="text" class="text-box quorum-rule" aria-label={label} placeholder={words::SYSTEM_VOTES.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={written(place)} {onchange} />
+                <TextBox class="text-box quorum-rule" {label} placeholder={words::SYSTEM_VOTES.get(lang)} value={written(place)} {on_change} />
             </div>
         }
     };

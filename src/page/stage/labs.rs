@@ -3,7 +3,7 @@
 use super::Stage;
 use super::deeds::DeedStrip;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{Picker, input_value};
+use crate::controls::{Picker, TextBox};
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
 use crate::words::{compare as texts, moment, say};
@@ -146,15 +146,15 @@ fn head(props: &PanelProps, side: Side, name: &str, looked_at: bool) -> Html {
         let close = Callback::from(move |_: MouseEvent| close.act(Action::Edit(Edit::Beside(None), None)));
         let rename = {
             let host = host.clone();
-            Callback::from(move |event: Event| {
-                host.act(Action::Edit(Edit::ForkName(input_value(&event)), None));
+            Callback::from(move |name| {
+                host.act(Action::Edit(Edit::ForkName(name), None));
             })
         };
         let end = say(texts::BESIDE_CLOSE, lang, &[("protocol", name)]);
         html! {
             <>
                 if let Some(value) = fork {
-                    <input type="text" class="text-box fork-name" aria-label={texts::FORK_NAME.get(lang)} placeholder={texts::FORK_NAME.get(lang)} maxlength={TITLE_MAX.to_string()} autocomplete="off" {value} onchange={rename} />
+                    <TextBox class="text-box fork-name" label={texts::FORK_NAME.get(lang)} placeholder={texts::FORK_NAME.get(lang)} maxlength={TITLE_MAX.to_string()} {value} on_change={rename} />
                 } else if let Some(chosen) = chosen {
                     <Picker label={texts::BESIDE.get(lang)} {options} {chosen} {on_pick} class={classes!("lab-picker")} />
                 }

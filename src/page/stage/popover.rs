@@ -3,6 +3,7 @@
 use super::choices::{self, Choice, Choices};
 use super::{liars, sites};
 use crate::canvas::words;
+use crate::controls::TextBox;
 use crate::controls::stepper::stepper;
 use crate::controls::terms::explained;
 use crate::host::{Host, Place};
@@ -18,7 +19,7 @@ use quorate::tell::Topic;
 use quorate::view::sequence::{MessageDetails, rules_of};
 use quorate::view::{names, weights_matter};
 use wasm_bindgen::JsCast as _;
-use web_sys::{Element, HtmlElement, HtmlInputElement};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The distance of the menu from its subject and from the edges, in px.
@@ -267,14 +268,11 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let own =
         host.read(|session| may(session).then(|| session.scenario().names.get(node.index()).cloned()))?;
     let (placeholder, host) = (host.name(node), host.clone());
-    let onchange = Callback::from(move |event: Event| {
-        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        host.perform(Intent::Rename(node, typed));
-    });
+    let on_change = Callback::from(move |name| host.perform(Intent::Rename(node, name)));
     Some(html! {
         <label class="pic-votes">
             { words::NAME.get(lang) }
-            <input key={node.index()} type="text" value={own.unwrap_or_default()} {placeholder} {onchange} />
+            <TextBox key={node.index()} value={own.unwrap_or_default()} {placeholder} {on_change} />
         </label>
     })
 }

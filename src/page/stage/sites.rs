@@ -2,7 +2,7 @@
 //! is fetched later.
 
 use crate::canvas::words;
-use crate::controls::{NumberBox, input_value};
+use crate::controls::{NumberBox, TextBox};
 use crate::host::Host;
 use crate::words::say;
 use quorate::draw::Target;
@@ -48,10 +48,10 @@ pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
         let host = host.clone();
         Callback::from(move |change: Arrange| arrange(&host, &change))
     };
-    let onchange = send.reform(move |event: Event| Arrange::Put(NodeSet::only(node), input_value(&event)));
+    let on_change = send.reform(move |name| Arrange::Put(NodeSet::only(node), name));
     let site = html! {
         <>
-            <input key={node.index()} type="text" list="pic-sites" value={own.map(|site| site.name.clone()).unwrap_or_default()} {onchange} />
+            <TextBox key={node.index()} list="pic-sites" value={own.map(|site| site.name.clone()).unwrap_or_default()} {on_change} />
             <datalist key="sites" id="pic-sites">{ for scenario.sites.iter().map(|site| html! { <option value={site.name.clone()} /> }) }</datalist>
         </>
     };
@@ -99,9 +99,9 @@ pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
 pub(super) fn of_site(host: &Host, place: usize, close: &Callback<()>, lang: Lang) -> Option<Html> {
     let sites = host.read(|session| session.may_rename().then(|| session.scenario().sites.clone()))?;
     let own = sites.get(place)?.name.clone();
-    let onchange = {
+    let on_change = {
         let (host, own) = (host.clone(), own.clone());
-        Callback::from(move |event: Event| arrange(&host, &Arrange::Rename(own.clone(), input_value(&event))))
+        Callback::from(move |name| arrange(&host, &Arrange::Rename(own.clone(), name)))
     };
     let onclick = {
         let (host, own, close) = (host.clone(), own.clone(), close.clone());
@@ -113,7 +113,7 @@ pub(super) fn of_site(host: &Host, place: usize, close: &Callback<()>, lang: Lan
     let others = (0..sites.len()).filter(|other| *other != place);
     Some(html! {
         <div>
-            { field(words::NAME, lang, html! { <input key={own.clone()} type="text" value={own.clone()} {onchange} /> }) }
+            { field(words::NAME, lang, html! { <TextBox key={own.clone()} value={own.clone()} {on_change} /> }) }
             <div>{ for others.filter_map(|other| latency(host, [place, other], lang)) }</div>
             <button class="btn" type="button" {onclick}>{ words::REMOVE_SITE.get(lang) }</button>
         </div>

@@ -2,7 +2,7 @@
 
 use super::{Known, change, words};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Picker, Toggle, input_value};
+use crate::controls::{NumberBox, Picker, TextBox, Toggle};
 use crate::host::Host;
 use crate::words::say;
 use quorate::model::{Lang, Text};
@@ -34,10 +34,9 @@ impl EditorProps {
     /// A field for a text about a node.
     fn typed(&self, place: usize, label: Text, value: String, edit: fn(&mut Cluster, usize, &str)) -> Html {
         let name = format!("{}: {}", self.known.0.cluster.nodes[place].name, label.get(self.lang));
-        let onchange =
-            self.changing(move |cluster, event: Event| edit(cluster, place, input_value(&event).trim()));
+        let on_change = self.changing(move |cluster, text: String| edit(cluster, place, text.trim()));
         let list = (label == words::SITE).then_some("survive-sites");
-        html! { <td><input class="number" type="text" aria-label={name} {list} {value} {onchange} /></td> }
+        html! { <td><TextBox class="number" label={name} {list} {value} {on_change} /></td> }
     }
 
     /// The columns that the system has, each with its cell for a node.
@@ -186,10 +185,10 @@ impl EditorProps {
                 cluster.sites.iter().map(one).collect()
             }
             OptionKind::Text => {
-                let onchange = set.reform(|event: Event| Some(input_value(&event).trim().into()));
+                let on_change = set.reform(|text: String| Some(text.trim().into()));
                 let value = value.as_str().unwrap_or_default().to_owned();
                 vec![
-                    html! { <label class="survive-line"><span>{ id }</span><input class="number" type="text" {value} {onchange} /></label> },
+                    html! { <label class="survive-line"><span>{ id }</span><TextBox class="number" {value} {on_change} /></label> },
                 ]
             }
             OptionKind::Number | OptionKind::PerSite | _ => {

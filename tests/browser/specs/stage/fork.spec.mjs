@@ -31,3 +31,14 @@ test("a fork is changed alone, says when it parts, goes into the link, and is th
   await stage(page).getByRole("button", { name: "Close the later run" }).click();
   await expect(stage(page).getByRole("textbox")).toHaveCount(0);
 });
+
+test("a name that is being typed survives playback", async ({ page }) => {
+  await open(page, "./#scenario=raft/leader-crash&t=900");
+  await setup(page).getByRole("combobox", { name: "Side by side" }).selectOption("a fork of this run");
+  const name = stage(page).getByRole("textbox", { name: "Fork name" });
+  await name.fill("later");
+  // A real click would take the focus, and so submit the name.
+  await page.getByRole("button", { name: /^Play/ }).first().dispatchEvent("click");
+  await expect.poll(() => timeOf(page)).toBeGreaterThan(920);
+  await expect(name).toHaveValue("later");
+});
