@@ -235,6 +235,8 @@ export interface Checked {
   initial?: string;
   /** What the verdict takes for granted, and whether another initial value would change it. */
   assumed?: string;
+  /** Present if the history is linearizable, but no operation in it succeeded. */
+  warning?: string;
 }
 
 export interface CheckedOperation {
@@ -527,6 +529,8 @@ export interface Cluster {
     arbiter?: boolean;
     learner?: boolean;
     started?: boolean;
+    /** Whether the member has joined but is not running. It still counts towards the quorum size. */
+    down?: boolean;
     priority?: number;
     group?: number;
     rack?: string;
@@ -579,6 +583,8 @@ export interface Survival {
   writes: "yes" | "no" | "depends";
   /** The IDs of the assumptions on which the outcome depends. */
   depends_on: string[];
+  /** The verdict if the assumptions hold. It ends with an asterisk if it depends on them. */
+  likely: string;
   /** The outcome in a few words, and its reason. */
   verdict: string;
   why: string;
@@ -598,7 +604,19 @@ export interface Counted extends Survival {
   sites: string[];
 }
 
-export interface AfterLosses extends Counted {
+/** The conditions under which an answer holds. */
+export interface Conditions {
+  /** How many members are assumed to be running, and the command that checks it. */
+  premise: string;
+  /** Settings that weaken a guarantee. */
+  warnings: string[];
+  /** The assumptions on which the answer depends, and how to settle them. */
+  unless: string | null;
+}
+
+export interface AfterLosses extends Counted, Conditions {
+  /** The addresses of each node, if the input shows any. Steps accept them in place of names. */
+  addresses?: Record<string, string[]>;
   system: string;
   rule: string;
   notes: string[];
@@ -606,7 +624,9 @@ export interface AfterLosses extends Counted {
   steps: (Counted & Losses)[];
 }
 
-export interface Survey {
+export interface Survey extends Conditions {
+  /** The addresses of each node, if the input shows any. Steps accept them in place of names. */
+  addresses?: Record<string, string[]>;
   system: string;
   rule: string;
   need: number | string;

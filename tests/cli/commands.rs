@@ -18,7 +18,7 @@ fn ran(args: &[&str]) -> Output {
     quorate(args).output().expect("the command runs")
 }
 
-fn fed(args: &[&str], input: &[u8]) -> Output {
+pub(super) fn fed(args: &[&str], input: &[u8]) -> Output {
     let mut command = quorate(args);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the command runs");
@@ -29,7 +29,7 @@ fn fed(args: &[&str], input: &[u8]) -> Output {
     child.wait_with_output().expect("the command ends")
 }
 
-fn out(output: &Output) -> String {
+pub(super) fn out(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).expect("UTF-8")
 }
 
@@ -37,7 +37,7 @@ fn err(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).expect("UTF-8")
 }
 
-fn code(output: &Output) -> i32 {
+pub(super) fn code(output: &Output) -> i32 {
     output.status.code().expect("an exit code")
 }
 
@@ -578,7 +578,7 @@ fn survive_reads_several_files_and_fails_while_a_fact_is_unknown() {
          sentinel known-sentinel cart 192.0.2.2 26379 a2\n",
     );
     let unknown = ran(&["survive", &sentinel, "--lose", "redis-2"]);
-    assert!(code(&unknown) == 1 && out(&unknown).contains("depends on"), "{}", out(&unknown));
+    assert!(code(&unknown) == 1 && out(&unknown).contains("* Likely, unless"), "{}", out(&unknown));
     for (minimum, exit, verdict) in [(0, 0, "keeps writing"), (1, 1, "accepts no writes")] {
         let redis = file("survive-redis.conf", &format!("port 6379\nmin-replicas-to-write {minimum}\n"));
         let known = ran(&["survive", &sentinel, &redis, "--lose", "redis-2"]);
@@ -628,4 +628,26 @@ fn decreasing_terms_are_refused_in_raft_and_run_in_multi_paxos() {
             assert_eq!(code(&output), exit, "{command} {protocol}: {}", err(&output));
         }
     }
+}
+
+#[test]
+fn survive_accepts_and_lists_addresses_but_does_not_save_them() {
+    let ensemble = b"server.1=10.1.0.1:2888:3888\nserver.2=10.1.0.2:2888:3888\nserver.3=oak.corp:2888:3888\n";
+    let survive = |args: &[&str]| fed(&[&["survive", "-"], args].concat(), ensemble);
+    let lost = survive(&["--lose", "10.1.0.2", "--stop", "oak.corp"]);
+    assert_eq!(lost, survive(&["--lose", "server.2", "--stop", "oak"]));
+    assert!(out(&lost).contains("Addresses: 10.1.0.1 = server.1;") && !out(&lost).contains("corp"));
+    assert_eq!(code(&survive(&["--site", "east=10.1.0.1,oak.corp", "--lose", "east"])), 1);
+    assert!(err(&survive(&["--lose", "10.1.0.9"])).contains("10.1.0.2 = server.2"));
+    for args in [["--cluster", "--site", "east=10.1.0.1"], ["--run", "--lose", "10.1.0.1"]] {
+        let saved = survive(&args);
+        assert!(code(&saved) == 0 && !out(&saved).contains("10.1.0"), "{args:?}");
+    }
+}
+
+#[test]
+fn options_accept_times_with_units() {
+    let link = |at| ran(&["link", "raft/first-election", "--at", at]);
+    assert_eq!((code(&link("0m0.2s")), link("0m0.2s")), (0, link("200")));
+    assert!(err(&link("soon")).contains("such as 1m30s"));
 }

@@ -11,4 +11,5 @@ mod orientation;
 mod outputs;
 mod pages;
 mod render;
+mod survive;
 mod sweep;

@@ -59,6 +59,7 @@ fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
     );
     host.is_imported().set(is_imported && !is_answered);
     host.import_notes().take();
+    host.import_names().take();
     let run = cluster.opening(None);
     let at = best_moment(&run);
     host.act(Action::Open(Box::new(run), Some(at)));
@@ -136,7 +137,7 @@ html! { <button class="btn" type="button" aria-describedby={label.clone()} {oncl
         html! { <ul class="survive-assumed">{ for survey.assumptions.iter().enumerate().map(item) }</ul> };
     let is_incomplete = may && survey.rows.iter().any(|row| !row.depends_on.is_empty());
     let hint = is_incomplete.then(|| html! { <p class="hint">{ words::TOGETHER.get(lang) }</p> });
-    html! { <div>if !survey.assumptions.is_empty() { <h3>{ summary }</h3>{ hint }{ list } }</div> }
+    html! { <div>if !survey.assumptions.is_empty() { { folded(host, &summary, html! { <>{ hint }{ list }</> }) } }</div> }
 }
 
 fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: Lang) -> Html {
@@ -166,11 +167,9 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
         .chain(&survey.availability);
     // Each of these may change the answer, so they stand above the table.
     let of_import: Html = host.import_notes().borrow().iter().map(note).collect();
-    let of_import = html! { <ul key="read" class="survive-notes survive-read hint">{ of_import }</ul> };
     // Without sites, the table cannot answer what most people come for.
     let asks = may && host.is_imported().get() && cluster.nodes.iter().any(|node| node.site.is_none());
-    let editor = may
-        .then(|| html! { <Editor key="editor" host={host.clone()} known={known.clone()} {asks} {lang} /> });
+    let editor = may.then(|| html! { <Editor host={host.clone()} known={known.clone()} {asks} {lang} /> });
     let title = say(
         words::TITLE,
         lang,
@@ -192,26 +191,26 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
             { survey.data_advice.as_ref().map(advice) }
         </div>
     };
-    // An open editor would push the worst finding out of sight.
-    let findings = html! { <div key="findings">{ weakness }</div> };
-    let (above, below) = if asks { (Some(findings), None) } else { (None, Some(findings)) };
     let notes = html! { <ul class="survive-notes hint">{ for notes.map(note) }</ul> };
-    let summary = html! {
-        <div key="answer" class="survive-answer">
-            if cluster.title.is_empty() {
-                <h2>{ title }</h2>
-            } else {
-                <h2>{ cluster.title.clone() }</h2>
-                <p class="hint">{ title }</p>
-            }
-            <p class="hint">{ with_code(survey.rule.get(lang)) }</p>
-            <Table host={host.clone()} known={known.clone()} {shown} {lang} />
-            <div>{ below }</div>
-            { assumptions(host, known, may, lang) }
+    html! {
+    <div class="survive-answer">
+        <ul class="survive-notes survive-read hint">{ of_import }</ul>
+        if cluster.title.is_empty() {
+            <h2>{ title }</h2>
+        } else {
+            <h2>{ cluster.title.clone() }</h2>
+            <p class="hint">{ title }</p>
+        }
+        <p class="hint">{ with_code(survey.rule.get(lang)) }</p>
+        <p class="hint">{ with_code(survey.premise.get(lang)) }</p>
+        <ul class="survive-notes survive-read hint">{ for survey.warnings.iter().map(note) }</ul>
+        <Table host={host.clone()} known={known.clone()} {shown} {lang} />
+        { weakness }
             { data }
-            <p class="hint survive-model">{ about }</p>
-            { folded(host, words::NOTES.get(lang), notes) }
-        </div>
-    };
-    html! { <div>{ for [of_import].into_iter().chain(above).chain(editor).chain([summary]) }</div> }
+            { source::addresses(host, cluster, lang) }
+        <div>{ editor }</div>
+        { assumptions(host, known, may, lang) }
+        <p class="hint survive-model">{ about }</p>
+        { folded(host, words::NOTES.get(lang), notes) }
+    </div>}
 }

@@ -35,6 +35,7 @@ fn show(host: &Host, imported: Result<Imported, Refusal>) -> bool {
         Ok(imported) => {
             open(host, &imported.cluster, true);
             host.watch();
+            host.import_names().replace(imported.names());
             host.import_notes().replace(imported.notes);
             true
         }
@@ -42,6 +43,23 @@ fn show(host: &Host, imported: Result<Imported, Refusal>) -> bool {
             host.complain(say(NOT_OPENED, lang, &[("why", &refusal.sentence(lang))]));
             false
         }
+    }
+}
+
+/// The name that each imported address got, for the nodes that still have it.
+pub(super) fn addresses(host: &Host, cluster: &Cluster, lang: Lang) -> Html {
+    let exists =
+        |name: &String| cluster.sites.contains(name) || cluster.nodes.iter().any(|node| node.name == *name);
+    let mut groups = host.import_names().borrow().clone();
+    groups.iter_mut().for_each(|(_, names)| names.retain(exists));
+    groups.retain(|(_, names)| !names.is_empty());
+    html! {
+        <p class="hint survive-addresses" hidden={groups.is_empty()}>
+            { words::ADDRESSES.get(lang) }
+            for (address, names) in &groups {
+                { " " }<span><code>{ address.clone() }</code>{ format!(" = {}", names.join(lang.marks().list)) }</span>
+            }
+        </p>
     }
 }
 

@@ -8,7 +8,7 @@ use crate::words::say;
 use quorate::model::Lang;
 use quorate::scenario::Words;
 use quorate::session::Action;
-use quorate::survive::{Answer, Group, Row};
+use quorate::survive::Answer;
 use yew::prelude::*;
 
 /// The number of rows that are shown before the fold.
@@ -39,8 +39,7 @@ pub(super) fn Table(props: &TableProps) -> Html {
     let shown = own.filter(is_open).or(props.shown);
     // The initial row is never folded, and the rows keep their order when the reader picks another one.
     let opening = *use_memo(known.clone(), |_| props.shown);
-    let mut order: Vec<usize> = (0..rows.len()).collect();
-    order.sort_by_cached_key(|place| rank(&rows[*place]));
+    let mut order = known.0.survey.weakest_first();
     let is_folded = rows.len() > UNFOLDED_ROWS + 1;
     if let Some(at) =
         order.iter().position(|place| opening == Some(*place)).filter(|at| is_folded && *at >= UNFOLDED_ROWS)
@@ -64,19 +63,19 @@ pub(super) fn Table(props: &TableProps) -> Html {
             let why = play(&host, &known, place).err().filter(|_| known.0.model.is_ok());
             refused.set(why.map(|why| (known.clone(), place, why)));
         });
-        let (class, mark) = match row.outcome.writes {
-            Answer::Yes if row.is_split_brain || loses => ("open", "!"),
-            Answer::Yes if row.depends_on.is_empty() => ("good", "✓"),
-            Answer::No => ("bad", "✕"),
-            Answer::Yes | Answer::Depends | _ => ("open", "?"),
+        let mark = row.mark();
+        let class = match mark {
+            '✓' => "good",
+            '✕' => "bad",
+            _ => "open",
         };
         html! {
             <li key={place}>
                 <button type="button" aria-pressed={(shown == Some(place)).to_string()} {onclick}>
                     <span>{ row.lost.get(lang) }</span>
-                    <b {class}><span aria-hidden="true">{ mark }{ "\u{a0}" }</span>{ with_code(row.verdict.get(lang)) }</b>
+                    <b {class}><span aria-hidden="true">{ mark }{ "\u{a0}" }</span>{ with_code(row.likely.get(lang)) }</b>
                     if !row.data.get(lang).is_empty() {
-                        <small class={classes!("survive-data", loses.then_some("bad"))}>{ with_code(row.data.get(lang)) }</small>
+                        <small class={classes!("survive-data", loses.then_some("bad"))}>{ with_code(row.likely_data.get(lang)) }</small>
                     }
                     if is_explained {
                         <small>{ with_code(row.why.get(lang)) }if loses { { lang.marks().space }{ with_code(row.data_why.get(lang)) } }</small>
@@ -87,33 +86,21 @@ pub(super) fn Table(props: &TableProps) -> Html {
             </li>
         }
     };
+    let unless = known.0.survey.unless.as_ref();
+    let unless = unless.map(|text| html! { <p class="survive-unless">{ with_code(text.get(lang)) }</p> });
+    let is_cited = first.iter().any(|place| !rows[*place].depends_on.is_empty());
+    let (above_fold, in_fold) = if is_cited { (unless, None) } else { (None, unless) };
     let more = say(words::MORE_ROWS, lang, &[("n", &rest.len().to_string())]);
     html! {
         <div class="survive-table" tabindex="-1">
             <p aria-hidden="true"><span>{ words::IF_LOST.get(lang) }</span><span>{ words::THEN.get(lang) }</span></p>
             <ul aria-label={words::ROWS.get(lang)}>{ for first.iter().map(line) }</ul>
+            <div>{ above_fold }</div>
             if is_folded {
-                { folded(host, &more, html! { <ul>{ for rest.iter().map(line) }</ul> }) }
+                { folded(host, &more, html! { <><ul>{ for rest.iter().map(line) }</ul>{ in_fold }</> }) }
             }
         </div>
     }
-}
-
-/// Ranks harmful failures before harmless ones, then fewer failures before more, then by severity.
-fn rank(row: &Row) -> u64 {
-    let severity = match row.outcome.writes {
-        Answer::No => 0,
-        _ if row.is_split_brain || row.loses_writes == Answer::Yes => 1,
-        Answer::Yes if row.loses_writes != Answer::Depends => 3,
-        Answer::Yes | Answer::Depends | _ => 2,
-    };
-    // A rack is one failure, although its step lists several nodes.
-    let failures = match row.group {
-        Group::Sites => 1,
-        Group::Pairs => 2,
-        Group::Nodes | _ => row.steps.iter().map(|step| step.losses.len() as u64).sum(),
-    };
-    u64::from(severity == 3) << 32 | failures << 2 | severity
 }
 
 /// Plays the run of a row, or says why it has none.
@@ -128,7 +115,7 @@ fn play(host: &Host, known: &Known, place: usize) -> Result<(), Words> {
     Ok(())
 }
 
-/// Formats recovery advice, with links to the pages that it cites. Never pass a text that contains a user's names.
+/// Formats the risk of a recovery, with links to the pages that it cites. Never pass a text that contains a user's names.
 fn cited(text: &str) -> Html {
     let Some((before, after)) = text.find("https://").map(|at| text.split_at(at)) else {
         return with_code(text);

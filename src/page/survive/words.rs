@@ -11,7 +11,7 @@ crate::words::words! {
     ASSUMPTIONS: "Assumptions ({n})";
     TOGETHER: "Paste any missing output together with your original input.";
     CONFIRM: "Confirm";
-    RECOVERY: "If the failed nodes cannot be restored";
+    RECOVERY: "What a forced recovery risks";
     SEVERAL: "Open one file at a time, unless the files describe one cluster.";
     HOST: "Host";
     REPLICATION: "Replication";
@@ -20,7 +20,8 @@ crate::words::words! {
     LAG: "Lag (bytes)";
     READY: "Ready-made clusters…";
     PASTE: "Paste your own";
-    PASTE_HELP: "Paste all the files and output that describe one cluster: zoo.cfg, corosync.conf, genesis.json, sentinel.conf and redis.conf, SENTINEL masters, INFO replication, patronictl list and show-config, patroni.yml, etcdctl member list, kafka-topics --describe and server.properties, MySQL’s SHOW VARIABLES, rs.conf(), pvecm status, or consul operator raft list-peers. Nothing leaves the browser, and links never include addresses or passwords.";
+    PASTE_HELP: "Use this to review a design, not to handle an incident. Paste all the files and output that describe one cluster: zoo.cfg, corosync.conf, genesis.json, sentinel.conf and redis.conf, SENTINEL masters, INFO replication, patronictl list and show-config, patroni.yml, etcdctl member list, kafka-topics --describe and server.properties, MySQL’s SHOW VARIABLES, rs.conf(), pvecm status, or consul operator raft list-peers. Nothing leaves the browser, and links never include addresses or passwords.";
+    ADDRESSES: "Addresses in the last import (not saved or shared):";
     PASTED: "Your configuration";
     READ: "Read it";
     FILE: "Open files";

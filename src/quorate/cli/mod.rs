@@ -40,6 +40,7 @@ mod sweep;
 mod table;
 mod tell;
 mod terminal;
+mod time;
 mod verify;
 pub mod www;
 
@@ -131,7 +132,7 @@ enum Command {
         #[arg(long)]
         seed: Option<u64>,
         /// End the run at this time, in ms, instead of at the scenario's end.
-        #[arg(long, value_name = "MS", allow_negative_numbers = true)]
+        #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
         until: Option<f64>,
     },
     /// Print the narration of a run, sentence by sentence.
@@ -186,7 +187,7 @@ enum Command {
     },
     /// Report which node, site and link failures a real cluster can survive.
     ///
-    /// Prints a table of failures, the cluster's weaknesses, and one recommended change. With --lose or
+    /// This is a tool for design reviews, not for incidents. It prints the weakest cases first. With --lose or
     /// --stop, the exit code is 0 if the cluster is certain to accept writes, and 1 otherwise.
     Survive(survive::Options),
     /// Explore every reachable state of a specification or a protocol.
@@ -223,7 +224,7 @@ enum Command {
         /// A scenario file, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
         /// Open the run at this time, in ms.
-        #[arg(long, value_name = "MS", allow_negative_numbers = true)]
+        #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
         at: Option<f64>,
         /// The URL of the playground. If omitted, only the URL fragment (starting with #) is printed.
         #[arg(long, value_name = "URL", default_value = "", hide_default_value = true)]

@@ -19,9 +19,12 @@ pub(crate) struct Options {
     files: Vec<PathBuf>,
     #[command(flatten)]
     steps: Steps,
-    /// Assign nodes to a site. May be repeated.
+    /// Assign nodes to a site, by name or address. May be repeated.
     #[arg(long, value_name = "NAME=NODES")]
     site: Vec<String>,
+    /// Print every row with its reason, and all assumptions, notes and advice.
+    #[arg(long, conflicts_with_all = ["cluster", "advised", "run"])]
+    all: bool,
     /// Print the result as JSON.
     #[arg(long, group = "print")]
     json: bool,
@@ -60,7 +63,8 @@ impl Args for Steps {
             |name: &'static str| Arg::new(name).long(name).value_name("NAMES").action(ArgAction::Append);
         command
             .arg(step("lose").help(
-                "Fail these nodes, racks, sites or links at the same time. Write east..west for a link, or \
+                "Fail these nodes, racks, sites or links at the same time. An address from the input \
+                 names a node or, without a port, its whole machine. Write east..west for a link, or \
                  db-1.. to isolate a primary. Each additional --lose or --stop is applied after the \
                  cluster has settled. The exit code is 0 if the cluster is guaranteed to accept writes, \
                  and 1 if it is not or if the result depends on an unknown fact",
@@ -98,18 +102,20 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
         [(name, _)] => Failure::refused(name, &refusal, lang),
         _ => Failure::Input(refusal.sentence(lang)),
     };
-    let Imported { mut cluster, notes, .. } = import_files(&files).map_err(|refusal| {
+    let mut imported = import_files(&files).map_err(|refusal| {
         let mut all = options.files.iter().zip(&files);
         all.find_map(|(file, (_, text))| misplaced(file, text, &[Content::Cluster], lang))
             .unwrap_or_else(|| refused(refusal))
     })?;
-    notes.iter().for_each(|note| complain(&note.get(lang)));
-    options
-        .site
-        .iter()
-        .try_for_each(|site| cluster.assign(site))
-        .and_then(|()| cluster.check())
-        .map_err(refused)?;
+    imported.notes.iter().for_each(|note| complain(&note.get(lang)));
+    let addresses = addresses(&imported, lang);
+    let unknown = |refusal| {
+        addresses.iter().for_each(|line| complain(line));
+        refused(refusal)
+    };
+    options.site.iter().try_for_each(|site| imported.assign(site)).map_err(unknown)?;
+    let cluster = &imported.cluster;
+    cluster.check().map_err(refused)?;
     if options.steps.0.len() > STEPS_MAX {
         return Err(Failure::Input(said!(
             lang,
@@ -119,26 +125,46 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
     }
     let step = |(names, clean): &(String, bool)| {
         let path = if *clean { "--stop" } else { "--lose" }.to_owned();
-        cluster.step(names, *clean).map_err(|refusal| refused(Refusal { path, ..refusal }))
+        imported.step(names, *clean).map_err(|refusal| unknown(Refusal { path, ..refusal }))
     };
     let steps = options.steps.0.iter().map(step).collect::<Result<Vec<_>, _>>()?;
-    let json = |answer| format!("{}\n", with_notes(answer, &notes, lang));
-    let text = match options.run {
-        Some(row) => run(&cluster, row, &steps, lang)?,
+    let json = |answer| format!("{}\n", with_notes(answer, &imported, lang));
+    let mut text = match options.run {
+        Some(row) => run(cluster, row, &steps, lang)?,
         None if options.cluster => cluster.to_text(),
-        None if options.advised => advised(&cluster, lang),
-        None if steps.is_empty() && options.json => json(cluster.survey().to_json(&cluster, lang)),
-        None if steps.is_empty() && cluster.title.is_empty() => cluster.survey().to_text(lang),
-        None if steps.is_empty() => format!("{}\n\n{}", cluster.title, cluster.survey().to_text(lang)),
+        None if options.advised => advised(cluster, lang),
+        None if steps.is_empty() && options.json => json(cluster.survey().to_json(cluster, lang)),
+        None if steps.is_empty() => table(&imported, options.all, lang),
         None if options.json => json(cluster.after_json(&steps, lang).map_err(refused)?),
-        None => cluster.after_text(&steps, lang).map_err(refused)?,
+        None => cluster.after_text(&steps, options.all, lang).map_err(refused)?,
     };
     if options.cluster || options.advised || options.run.is_some() {
-        assumptions(&cluster).iter().for_each(|text| complain(&text.get(lang)));
+        assumptions(cluster).iter().for_each(|text| complain(&text.get(lang)));
+    } else if !options.json {
+        text.extend(addresses.map(|line| line + "\n"));
     }
     unless_gone(out.write_all(text.as_bytes()))?;
     let is_asked = options.run.is_none() && !steps.is_empty();
     Ok(if is_asked && !cluster.is_certain_to_survive(&steps) { BROKEN } else { 0 })
+}
+
+/// The name that each address got, unless all nodes are named after their hosts.
+fn addresses(imported: &Imported, lang: Lang) -> Option<String> {
+    let pairs: Vec<_> = imported
+        .names()
+        .iter()
+        .map(|(address, names)| format!("{address} = {}", names.join(lang.marks().list)))
+        .collect();
+    (!pairs.is_empty()).then(|| said!(lang, "Addresses: {list}", list = pairs.join(lang.marks().semicolon)))
+}
+
+/// The whole table or its summary, below the cluster's title.
+fn table(imported: &Imported, is_full: bool, lang: Lang) -> String {
+    let (cluster, survey) = (&imported.cluster, imported.cluster.survey());
+    let title = if cluster.title.is_empty() { String::new() } else { format!("{}\n", cluster.title) };
+    let notes: String = imported.notes.iter().map(|note| format!("quorate: {}\n", note.get(lang))).collect();
+    let beside = notes + &title + &addresses(imported, lang).unwrap_or_default();
+    title + &if is_full { survey.to_text(lang) } else { survey.summary(cluster.system, &beside, lang) }
 }
 
 /// The text of a file or, if there is none of this name, of a ready-made cluster.

@@ -4,7 +4,7 @@
 //! could describe. If they disagree, the result depends on the facts in which they differ.
 
 use super::durability::{Durability, Risk};
-use super::facts::{Assumed, Doubts, Scope};
+use super::facts::{Assumed, Doubts, LAST_LIST, ONE_ADDRESS, Scope};
 use super::finding::{Finding, Verdict};
 use super::rule::Rule;
 use super::{Answer, Cluster, Outcome, Step, phrases};
@@ -37,9 +37,11 @@ pub(in crate::survive) struct Assessment {
     pub finding: Finding,
     pub outcome: Outcome,
     pub verdict: Words,
+    /// The verdict if all assumptions hold, with an asterisk if it depends on them.
+    pub likely: Words,
     pub why: Words,
-    /// The IDs of the assumptions on which the outcome or the loss of data depends.
-    pub depends_on: Vec<String>,
+    /// The assumptions on which the outcome or the loss of data depends.
+    pub doubts: Doubts,
 }
 
 pub(in crate::survive) struct Analysis<'a> {
@@ -81,10 +83,7 @@ impl<'a> Analysis<'a> {
     }
 
     pub fn assumptions(&self) -> Vec<Assumption> {
-        let listed = self
-            .assumed
-            .iter()
-            .map(|own| Assumption { id: Some(own.id.into()), text: (own.fact.assumption)(own.subject) });
+        let listed = self.assumed.iter().map(|own| Assumption { id: Some(own.id.into()), text: own.text() });
         let (mut implied, unplaced) = (self.rule.assumptions(self.cluster), self.cluster.at(None).count());
         if (1..self.cluster.nodes.len()).contains(&unplaced) {
             implied
@@ -108,6 +107,12 @@ impl<'a> Analysis<'a> {
             ));
         }
         notes
+    }
+
+    /// What every answer must mention, even if it changes no result.
+    pub fn warnings(&self) -> Vec<Words> {
+        let stated = self.assumed.iter().filter(|own| [LAST_LIST.id, ONE_ADDRESS.id].contains(&own.fact.id));
+        stated.map(Assumed::text).chain(self.rule.warnings(self.cluster)).collect()
     }
 
     /// The assumptions with a matching scope, and those that make an alternative disagree.
@@ -165,6 +170,28 @@ impl<'a> Analysis<'a> {
         phrases::all_of(self.among(doubts).map(|own| (own.fact.name)(own.subject)).collect())
     }
 
+    pub fn ids(&self, doubts: Doubts) -> Vec<String> {
+        self.among(doubts).map(|own| own.id.into()).collect()
+    }
+
+    /// The footnote for verdicts that depend on these facts, with the command that settles most of them.
+    pub fn unless(&self, doubts: Doubts) -> Option<Words> {
+        let settled = |command: &str| {
+            self.among(doubts).filter(|own| !command.is_empty() && own.fact.command == command).count()
+        };
+        let best = self.among(doubts).min_by_key(|own| std::cmp::Reverse(settled(own.fact.command)))?;
+        let command = best.fact.command;
+        let step = match settled(command) {
+            0 => best.text(),
+            count if count == self.among(doubts).count() => {
+                words!("To settle this, add the output of `{command}`.", command)
+            }
+            _ => words!("To narrow this down, add the output of `{command}`.", command),
+        };
+        let facts = phrases::one_of(self.among(doubts).map(|own| (own.fact.name)(own.subject)).collect());
+        Some(words!("* Likely, unless the assumption about {facts} is wrong. {step}", facts, step))
+    }
+
     pub fn outcome(&self, steps: &[Step]) -> Outcome {
         let verdict = self.rule.judge(steps).verdict;
         if self.doubts(steps, verdict) == 0 { verdict } else { Verdict::Undetermined }
@@ -175,19 +202,14 @@ impl<'a> Analysis<'a> {
         let (finding, system) = (self.rule.judge(steps), self.cluster.system);
         let doubts = self.doubts(steps, finding.verdict);
         let (mut outcome, mut verdict) = (finding.verdict.outcome(system), finding.verdict.words(system));
-        let mut why = phrases::then(self.rule.context(self.cluster, steps), finding.why(self.cluster, steps));
+        let mut likely = verdict.clone();
+        let why = phrases::then(self.rule.context(self.cluster, steps), finding.why(self.cluster, steps));
         if doubts != 0 {
             outcome = Verdict::Undetermined.outcome(system);
-            why = words!("If the assumptions hold, the result is “{verdict}”. {why}", verdict, why);
+            likely = starred(&verdict);
             verdict = words!("depends on {facts}", facts = self.names(doubts));
         }
-        Assessment {
-            finding,
-            outcome,
-            verdict,
-            why,
-            depends_on: self.among(doubts | self.data_doubts(steps)).map(|own| own.id.into()).collect(),
-        }
+        Assessment { finding, outcome, verdict, likely, why, doubts: doubts | self.data_doubts(steps) }
     }
 
     /// The effect on acknowledged writes at the start, and after each step.
@@ -197,6 +219,7 @@ impl<'a> Analysis<'a> {
             doubts |= self.data_doubts(&steps[..count]);
             if own.loses == Answer::No && doubts != 0 {
                 own.loses = Answer::Depends;
+                own.likely = starred(&own.verdict);
                 own.verdict = words!("data loss depends on {facts}", facts = self.names(doubts));
             }
         }
@@ -206,6 +229,11 @@ impl<'a> Analysis<'a> {
     pub fn durability(&self, steps: &[Step]) -> Durability {
         self.durability_after_each(steps).swap_remove(steps.len())
     }
+}
+
+/// Refers to the footnote of [`Analysis::unless`].
+fn starred(verdict: &Words) -> Words {
+    Words::each(|lang| format!("{}*", verdict.get(lang)))
 }
 
 impl Cluster {

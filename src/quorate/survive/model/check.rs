@@ -98,6 +98,10 @@ impl Cluster {
     }
 
     fn check_node(&self, index: usize, node: &Member) -> Result<(), Refusal> {
+        if node.down && !self.system.counts(node) {
+            let expected = words!("omitted for this system (include the node in the failure that you test)");
+            return Err(refusal(&format!("nodes[{index}].down"), true, expected));
+        }
         let system = self.system.name();
         let path = |field: &str| format!("nodes[{index}].{field}");
         if let Some(site) = node.site.filter(|site| *site >= self.sites.len()) {

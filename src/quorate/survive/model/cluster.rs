@@ -55,6 +55,8 @@ pub struct Member {
     pub learner: bool,
     /// Whether it runs. In some systems, such as etcd, a voter that was added and never started counts all the same.
     pub started: bool,
+    /// Whether it had joined the cluster before it stopped. This matters only if `started` is false.
+    pub(in crate::survive) down: bool,
     /// The priority as a candidate: the highest is preferred, and a member with 0 never becomes primary.
     pub priority: f64,
     /// ZooKeeper's group.
@@ -118,6 +120,7 @@ impl Member {
             arbiter: false,
             learner: false,
             started: true,
+            down: false,
             priority: 1.0,
             group: None,
             rack: String::new(),

@@ -117,7 +117,7 @@ impl Damage {
 
 /// A number for each node, such as its votes.
 pub(in crate::survive) struct Weights {
-    /// The place and the weight of each node; 0 if it was never started.
+    /// The place and the weight of each node; 0 if it is not running.
     nodes: Vec<(usize, u128)>,
     whole: Left,
     /// The sum over all nodes, started or not.

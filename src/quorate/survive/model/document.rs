@@ -21,8 +21,8 @@ const FIELDS: &[&str] = &[
     "$schema",
 ];
 const NODE_FIELDS: &[&str] = &[
-    "name", "site", "votes", "arbiter", "learner", "observer", "started", "priority", "group", "rack", "id",
-    "host", "sync", "nosync", "lag",
+    "name", "site", "votes", "arbiter", "learner", "observer", "started", "down", "priority", "group",
+    "rack", "id", "host", "sync", "nosync", "lag",
 ];
 pub(in crate::survive) const DELAY_MAX: Span = Span::ms(10_000);
 /// MongoDB's own limit.
@@ -137,7 +137,8 @@ impl Cluster {
             ("votes", (node.votes.get() != 1).then(|| node.votes.to_json())),
             ("arbiter", node.arbiter.then_some(Value::Bool(true))),
             ("learner", node.learner.then_some(Value::Bool(true))),
-            ("started", (!node.started).then_some(Value::Bool(false))),
+            ("started", (!node.started && !node.down).then_some(Value::Bool(false))),
+            ("down", (node.down && !node.started).then_some(Value::Bool(true))),
             ("priority", (node.priority != 1.0).then(|| number(node.priority))),
             ("group", node.group.map(|group| Stake::from(group).to_json())),
             ("rack", (!node.rack.is_empty()).then(|| json!(node.rack))),
@@ -190,7 +191,8 @@ fn member(fields: &Fields<'_>, sites: &mut Vec<String>, are_listed: bool) -> Res
     }
     node.arbiter = flag("arbiter")?.unwrap_or(false);
     node.learner = flag("learner")?.or(flag("observer")?).unwrap_or(false);
-    node.started = flag("started")?.unwrap_or(true);
+    node.down = flag("down")?.unwrap_or(false);
+    node.started = flag("started")?.unwrap_or(true) && !node.down;
     node.priority = fields.get("priority").map_or(Ok(1.0), |place| place.decimal(0.0, PRIORITY_MAX))?;
     node.group = id("group")?.map(|group| group as u64);
     node.id = id("id")?.map(|id| id as u64);

@@ -6,7 +6,7 @@
 use super::finding::Verdict;
 use super::profile::Service;
 use super::rule::Rule;
-use super::{Answer, Cluster, Step, phrases};
+use super::{Answer, Cluster, Step, System, phrases};
 use crate::scenario::{Words, words};
 use serde_json::Value;
 
@@ -30,6 +30,8 @@ pub(in crate::survive) struct Durability {
     pub loses: Answer,
     /// The answer in a few words; empty for a system without data.
     pub verdict: Words,
+    /// The same if all assumptions hold.
+    pub likely: Words,
     /// How a write is lost; empty if none is.
     pub why: Words,
 }
@@ -50,7 +52,7 @@ impl Durability {
     }
 
     fn in_last(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
-        let (none, recovery) = (Words::default(), cluster.system.profile().recovery);
+        let none = Words::default();
         let (loses, verdict, why) = match Risk::of(cluster, rule, steps) {
             Risk::Loss => {
                 let holders = rule.sole_holders(steps).unwrap_or_default();
@@ -68,17 +70,28 @@ impl Durability {
                 )
             }
             Risk::Unfenced => (Answer::Depends, words!("can lose data without fencing"), none),
-            Risk::NoCopy => (
-                Answer::Depends,
-                words!("loses data unless a disk is recovered"),
-                if rule.needs_manual_restart() { recovery() } else { none },
-            ),
-            Risk::IfForced => (Answer::Depends, rule.data_at_risk(), recovery()),
+            Risk::NoCopy => (Answer::Depends, words!("loses data unless a disk is recovered"), none),
+            Risk::IfForced => (Answer::Depends, rule.data_at_risk(), recovery_risk(cluster.system)),
             Risk::Safe => (Answer::No, rule.data_kept(), none),
             Risk::NoData => (Answer::NotApplicable, none.clone(), none),
         };
-        Self { loses, verdict, why }
+        Self { loses, likely: verdict.clone(), verdict, why }
     }
+}
+
+/// What a forced recovery risks. The procedure depends on the version and the state of the survivors, so it is left to
+/// the system's own guide.
+pub(in crate::survive) fn recovery_risk(system: System) -> Words {
+    let risk = match system.service() {
+        Service::Writes => words!(
+            "Recovering without the lost nodes can lose acknowledged writes, or split the cluster if they still run."
+        ),
+        Service::Quorum => {
+            words!("If you force a quorum while the lost nodes still run, both sides can be quorate.")
+        }
+        Service::Blocks => words!("Restarting a halted chain without the lost validators can fork it."),
+    };
+    words!("{risk} See {guide}", risk, guide = system.profile().guide)
 }
 
 /// The risk that the last of some steps poses to acknowledged writes, from the worst to the best.

@@ -21,6 +21,9 @@ impl Cluster {
         let has_leader = self.nodes.iter().any(Member::can_lead);
         for old in &self.nodes {
             let mut node = Member { site: old.site, started: old.started, ..Member::new(old.name.as_str()) };
+            node.down = old.down;
+            // A system that cannot count a node that is down treats it as absent.
+            node.down &= system.counts(&node);
             if system.has(Attribute::Votes) && !system.has(Attribute::Group) {
                 node.votes = old.votes.min(system.votes_max());
             }

@@ -35,6 +35,8 @@ pub(in crate::survive) struct Fact {
     pub name: fn(&str) -> Words,
     /// What is assumed, and how to provide the missing information.
     pub assumption: fn(&str) -> Words,
+    /// The command whose output settles the fact when it is added to the input. Empty if there is none.
+    pub command: &'static str,
     /// Whether the fact is still unknown. An edit, such as setting an option, can settle it.
     pub is_open: fn(&Cluster, &str) -> bool,
     /// What else the cluster could be. Existing nodes and sites must keep their indices.
@@ -49,6 +51,7 @@ impl Fact {
             id,
             name,
             assumption,
+            command: "",
             is_open: |_, _| true,
             alternatives: |_, _| Vec::new(),
             scope: Scope::Nothing,
@@ -136,11 +139,27 @@ pub(in crate::survive) const ONE_ADDRESS: Fact = Fact::new("one-address", SHARED
     )
 });
 
+/// A sign that some member is down or stale, which does not identify the member. Each system has its own ID for it.
+pub(in crate::survive) const UNHEALTHY: Fact = Fact {
+    id: "unhealthy",
+    name: |_| words!("whether all voters are running"),
+    assumption: |_| words!("The input suggests that a voter is down, but it is assumed to be running."),
+    ..UNUSED
+};
+/// A setting that acknowledges writes before they are on disk. Its name is the subject.
+pub(in crate::survive) const UNSYNCED: Fact = Fact {
+    id: "unsynced",
+    name: |name| words!("power failures ({name})", name),
+    assumption: |_| words!("The results assume that no node loses power."),
+    ..UNUSED_FOR_DATA
+};
+
 /// The facts that apply to every system.
 const COMMON: &[Fact] = &[
     UNUSED,
     UNUSED_FOR_FAILOVER,
     UNUSED_FOR_DATA,
+    UNSYNCED,
     UNREAD,
     OTHER_SYSTEM,
     CHANGE,
@@ -160,6 +179,17 @@ pub(in crate::survive) struct Assumed<'a> {
     pub id: &'a str,
     pub fact: &'static Fact,
     pub subject: &'a str,
+}
+
+impl Assumed<'_> {
+    /// What is assumed, and how to settle it.
+    pub fn text(&self) -> Words {
+        let text = (self.fact.assumption)(self.subject);
+        match self.fact.command {
+            "" => text,
+            command => phrases::then(text, words!("To settle this, add the output of `{command}`.", command)),
+        }
+    }
 }
 
 impl Cluster {

@@ -126,10 +126,7 @@ impl Cluster {
         names.extend((self.nodes.len() > LISTED_MAX).then_some("…"));
         let names = Words::each(|lang| names.join(lang.marks().list));
         match given.contains(['.', ':']) && !given.contains(BETWEEN[0]) {
-            true => words!(
-                "{names}; imported host names have no domain, and addresses are replaced by numbers",
-                names
-            ),
+            true => words!("{names}; an address must appear in the input", names),
             false => names,
         }
     }
@@ -148,7 +145,6 @@ impl Cluster {
     }
 
     /// Reads a step from names with commas between them. A name may itself have a comma if it stands alone.
-    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
     pub(crate) fn step(&self, names: &str, clean: bool) -> Result<Step, Refusal> {
         let each = |_| names.split(',').map(|name| self.losses(name.trim())).collect::<Result<Vec<_>, _>>();
         let losses = self.losses(names).map(|losses| vec![losses]).or_else(each)?;

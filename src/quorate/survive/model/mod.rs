@@ -17,6 +17,7 @@ mod moves;
 pub(super) mod options;
 pub(super) mod partitions;
 pub(super) mod phrases;
+mod premise;
 pub(super) mod profile;
 pub(super) mod rule;
 mod system;

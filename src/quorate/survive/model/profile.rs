@@ -4,7 +4,7 @@ use super::facts::Fact;
 use super::rule::Rule;
 use super::{Attribute, Cluster, Member, OptionWord};
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, Words};
+use crate::scenario::Refusal;
 
 /// How a system decides where writes go.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -69,18 +69,14 @@ pub(in crate::survive) struct Profile {
     /// The facts that its importers may have to assume.
     pub facts: &'static [Fact],
     pub rule: NewRule,
-    /// How an operator recovers after a permanent loss of quorum, and which data that loses.
-    pub recovery: fn() -> Words,
+    /// The command that shows which members are running.
+    pub health: &'static str,
+    /// The address of the system's own guide to recovery.
+    pub guide: &'static str,
 }
 
 impl Profile {
-    pub const fn new(
-        id: &'static str,
-        name: &'static str,
-        design: Design,
-        rule: NewRule,
-        recovery: fn() -> Words,
-    ) -> Self {
+    pub const fn new(id: &'static str, name: &'static str, design: Design, rule: NewRule) -> Self {
         Self {
             id,
             name,
@@ -98,7 +94,8 @@ impl Profile {
             counts: |_| true,
             facts: &[],
             rule,
-            recovery,
+            health: "",
+            guide: "",
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::damage::{Damage, Places};
 use super::durability::Remedy;
+use super::facts::UNSYNCED;
 use super::finding::{Clause, Finding, Tally, Verdict};
 use super::{Cluster, Loss, Member, Step};
 use crate::scenario::{Words, words};
@@ -20,6 +21,14 @@ pub(in crate::survive) trait Rule {
 
     /// What an operator should know beside the table.
     fn notes(&self, cluster: &Cluster) -> Vec<Words>;
+
+    /// Settings that weaken a guarantee. Unlike the notes, these accompany every answer.
+    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
+        let unsynced = cluster.open_assumptions().into_iter().filter(|own| own.fact.id == UNSYNCED.id);
+        let warning =
+            |name| words!("Because of `{name}`, a power failure can lose acknowledged writes.", name);
+        unsynced.map(|own| warning(own.subject)).collect()
+    }
 
     /// The nodes that may alone have an acknowledged write without which the cluster goes on after the last step. The
     /// first has acknowledged it. `None` if there is no such write.
@@ -76,11 +85,6 @@ pub(in crate::survive) trait Rule {
     /// The summary of a table in which no row loses a write, if it needs a system-specific qualification.
     fn data_caveat(&self) -> Option<Words> {
         None
-    }
-
-    /// Whether an operator must recover the cluster after all its servers were down.
-    fn needs_manual_restart(&self) -> bool {
-        false
     }
 
     /// Whether the last primary is known, still runs, and reaches every replica that runs.

@@ -24,7 +24,7 @@ impl Cluster {
         holders.len() > 1 || holders.first().is_some_and(|holder| self.lost(steps).contains(holder))
     }
 
-    /// The faults of some steps. A node that was never started is down from the start. Just before the first step,
+    /// The faults of some steps. A node that is not running is down from the start. Just before the first step,
     /// nothing that the `holders` send reaches another copy.
     pub(super) fn faults(&self, steps: &[Step], holders: &[usize], cast: &Cast) -> Vec<FaultEntry> {
         let (mut faults, mut down) =

@@ -146,8 +146,7 @@ impl Cluster {
     /// What holds after some steps, and how a write is lost if one is; `None` if there are no steps.
     fn answer(&self, steps: &[Step]) -> Option<Words> {
         let analysis = steps.first().and_then(|_| Analysis::of(self).ok())?;
-        let (Assessment { verdict, finding, depends_on, .. }, data) =
-            (analysis.assess(steps), analysis.durability(steps));
+        let (Assessment { finding, doubts, .. }, data) = (analysis.assess(steps), analysis.durability(steps));
         let name = |loss: &Loss| match *loss {
             Loss::Link(one, other) => {
                 words!("the link {one}–{other}", one = self.sites[one], other = self.sites[other])
@@ -159,10 +158,9 @@ impl Cluster {
             steps.iter().map(|step| phrases::all_of(step.losses.iter().map(name).collect())).collect(),
         );
         // This is a caption, so the details are left to the row.
-        let why = match depends_on.is_empty() {
-            true => finding.why(self, steps),
-            false => words!("The simulation shows the case in which the assumptions hold."),
-        };
+        let (verdict, why) = (finding.verdict.words(self.system), finding.why(self, steps));
+        let verdict =
+            if doubts == 0 { verdict } else { words!("{verdict}, if the assumptions hold", verdict) };
         let why = if data.loses == Answer::Yes {
             phrases::then(why, words!("Acknowledged writes can be lost."))
         } else {

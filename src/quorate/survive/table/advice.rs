@@ -119,10 +119,17 @@ fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) 
         true => (0..cluster.sites.len() + usize::from(may_grow)).map(Some).collect(),
         false => vec![None],
     };
+    // The sites of a cluster with sentinels may be machines, and a second server on one machine protects nothing.
+    let has_room = |site: &Option<usize>| {
+        site.is_none()
+            || !matches!(system.profile().arbiters, Arbiters::Monitors(_))
+            || cluster.nodes.iter().all(|node| node.arbiter || node.site != *site)
+    };
     if !system.has_token_ring() {
         for node in such(&|node| cluster.nodes[node].site.is_some_and(|site| is_in(sites, Loss::Site(site))))
         {
-            changes.extend(places.iter().flatten().map(|site| Change::Move(node, *site)));
+            let free = places.iter().filter(|site| cluster.nodes[node].arbiter || has_room(site));
+            changes.extend(free.flatten().map(|site| Change::Move(node, *site)));
         }
     }
     let new_rack = cluster.fresh_name("rack-");
@@ -132,7 +139,7 @@ fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) 
     if matches!(system.profile().arbiters, Arbiters::Device(_)) {
         changes.extend(places.iter().copied().map(Change::AddDevice));
     }
-    changes.extend(places.iter().copied().map(Change::Add));
+    changes.extend(places.iter().copied().filter(has_room).map(Change::Add));
     if !racks.is_empty() {
         changes.extend(places.iter().map(|site| Change::AddToRack(*site, new_rack.clone())));
     }

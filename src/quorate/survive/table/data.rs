@@ -52,17 +52,13 @@ pub(super) fn sentence(analysis: &Analysis<'_>, rows: &[Row]) -> Words {
             why = row.data_why
         );
     }
-    match rows.iter().fold(0, |all, row| all | analysis.data_doubts(&row.steps)) {
-        0 => analysis.rule.data_caveat().unwrap_or_else(no_loss),
-        doubts => words!(
-            "Whether acknowledged writes can be lost depends on {facts}.",
-            facts = analysis.names(doubts)
-        ),
-    }
-}
-
-fn no_loss() -> Words {
-    words!(
+    let no_loss = words!(
         "No failure in the table loses an acknowledged write, unless you force a recovery or all copies are destroyed."
-    )
+    );
+    let sentence = analysis.rule.data_caveat().unwrap_or(no_loss);
+    if rows.iter().any(|row| analysis.data_doubts(&row.steps) != 0) {
+        words!("{sentence} This assessment relies on the assumptions.", sentence)
+    } else {
+        sentence
+    }
 }

@@ -10,6 +10,7 @@ mod report;
 mod review;
 mod rows;
 mod survey;
+mod text;
 mod weakness;
 
 pub use advice::Advice;

@@ -1,10 +1,10 @@
-//! The answers as JSON for programs, and as text for a terminal.
+//! The answers as JSON for programs.
 
 use super::availability::SITE_DOWN;
 use super::{Advice, Group, Row, Survey};
-use crate::model::{Lang, said};
+use crate::model::Lang;
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::{Refusal, Words};
 use crate::survive::model::analysis::{Analysis, Assessment, Assumption};
 use crate::survive::model::damage::each;
 use crate::survive::model::durability::Durability;
@@ -33,15 +33,6 @@ fn add_data(value: &mut Value, loses: Answer, [data, why]: [&Words; 2], lang: La
     value["data_why"] = json!(why.get(lang));
 }
 
-/// Whether writes go on, and whether any are lost.
-fn both(verdict: &Words, data: &Words) -> Words {
-    if data.en.is_empty() {
-        verdict.clone()
-    } else {
-        words!("{verdict}; {data}", verdict = *verdict, data = *data)
-    }
-}
-
 fn texts(all: &[Words], lang: Lang) -> Value {
     all.iter().map(|words| words.get(lang)).collect()
 }
@@ -50,29 +41,25 @@ fn assumptions_json(all: &[Assumption], lang: Lang) -> Value {
     all.iter().map(|own| json!({"id": own.id, "text": own.text.get(lang)})).collect()
 }
 
-/// A heading and a line for each assumption, if there are any.
-fn assumptions_text(all: &[Assumption], lang: Lang) -> Vec<String> {
-    let heading = all.first().map(|_| format!("\n{}", said!(lang, "Assumptions")));
-    heading.into_iter().chain(all.iter().map(|own| format!("  - {}", own.text.get(lang)))).collect()
-}
-
 impl Cluster {
     /// What holds after some steps, with the numbers, and the same after each of them.
     pub(crate) fn after_json(&self, steps: &[Step], lang: Lang) -> Result<Value, Refusal> {
         let analysis = Analysis::of(self)?;
         let durability = analysis.durability_after_each(steps);
         let after = |steps: &[Step]| {
-            let Assessment { finding, outcome, verdict, why, depends_on } = analysis.assess(steps);
+            let Assessment { finding, outcome, verdict, likely, why, doubts } = analysis.assess(steps);
             let mut value = outcome_json(outcome);
             value["verdict"] = json!(verdict.get(lang));
             value["why"] = json!(why.get(lang));
-            value["depends_on"] = json!(depends_on);
+            value["likely"] = json!(likely.get(lang));
+            value["unless"] = json!(analysis.unless(doubts).as_ref().map(|own| own.get(lang)));
+            value["depends_on"] = json!(analysis.ids(doubts));
             for (name, number) in
                 [("have", finding.tally.have), ("of", finding.tally.all), ("need", finding.tally.need)]
             {
                 value[name] = Stake::new(number).to_json();
             }
-            let Durability { loses, verdict, why } = &durability[steps.len()];
+            let Durability { loses, verdict, why, .. } = &durability[steps.len()];
             add_data(&mut value, *loses, [verdict, why], lang);
             value["sites"] = each(finding.serving).filter_map(|site| self.sites.get(site).cloned()).collect();
             value
@@ -86,32 +73,11 @@ impl Cluster {
         answer["steps"] = steps.iter().enumerate().map(step).collect();
         answer["system"] = json!(self.system.id());
         answer["rule"] = json!(analysis.rule.sentence().get(lang));
+        answer["premise"] = json!(self.premise().get(lang));
+        answer["warnings"] = texts(&analysis.warnings(), lang);
         answer["notes"] = texts(&analysis.notes(), lang);
         answer["assumptions"] = assumptions_json(&analysis.assumptions(), lang);
         Ok(answer)
-    }
-
-    /// A line for each step: what is lost, the verdict and the reason.
-    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
-    pub(crate) fn after_text(&self, steps: &[Step], lang: Lang) -> Result<String, Refusal> {
-        let analysis = Analysis::of(self)?;
-        let durability = analysis.durability_after_each(steps);
-        let line = |count: usize| {
-            let (step, result) = (&steps[count - 1], analysis.assess(&steps[..count]));
-            let names: Vec<String> = step.losses.iter().map(|loss| self.name_of(*loss)).collect();
-            let (names, verdict) = (names.join(lang.marks().list), result.verdict);
-            let data = &durability[count];
-            let why = result.why;
-            // Only a loss, or its risk, is worth a word here.
-            let verdict = if data.loses == Answer::No { verdict } else { both(&verdict, &data.verdict) };
-            let line = match step.clean {
-                true => said!(lang, "After a clean stop of {names}: {verdict}. {why}", names, verdict, why),
-                false => said!(lang, "After the loss of {names}: {verdict}. {why}", names, verdict, why),
-            };
-            [line.as_str(), data.why.get(lang)].join("\n").trim_end().to_owned() + "\n"
-        };
-        let assumptions = assumptions_text(&analysis.assumptions(), lang).into_iter().map(|line| line + "\n");
-        Ok((1..=steps.len()).map(line).chain(assumptions).collect())
     }
 
     fn names_json(&self, losses: &[Loss]) -> Value {
@@ -146,6 +112,9 @@ impl Survey {
             "system": cluster.system.id(),
             "rule": self.rule.get(lang),
             "need": cluster.checked_rule().ok().map(|rule| Stake::new(rule.judge(&[]).tally.need).to_json()),
+            "premise": self.premise.get(lang),
+            "unless": self.unless.as_ref().map(|own| own.get(lang)),
+            "warnings": texts(&self.warnings, lang),
             "survives_any": self.tolerance,
             "notes": texts(&self.notes, lang),
             "assumptions": assumptions_json(&self.assumptions, lang),
@@ -168,7 +137,9 @@ impl Survey {
             Group::Pairs => "pairs",
             Group::Order => "order",
         });
-        for (name, words) in [("lost", &row.lost), ("verdict", &row.verdict), ("why", &row.why)] {
+        for (name, words) in
+            [("lost", &row.lost), ("verdict", &row.verdict), ("likely", &row.likely), ("why", &row.why)]
+        {
             value[name] = json!(words.get(lang));
         }
         value["steps"] =
@@ -189,50 +160,4 @@ impl Survey {
         }
         value
     }
-
-    /// The survey for a terminal. The rows are numbered from 1, and each has its reason below it.
-    #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
-    pub(crate) fn to_text(&self, lang: Lang) -> String {
-        let lost_width = self.rows.iter().map(|row| width(row.lost.get(lang))).max().unwrap_or(0);
-        let mut lines = vec![self.rule.get(lang).to_owned()];
-        for (index, row) in self.rows.iter().enumerate() {
-            if index == 0 || self.rows[index - 1].group != row.group {
-                lines.push(format!("\n{}", row.group.name().get(lang)));
-            }
-            let mark = match row.outcome.writes {
-                Answer::Yes if row.is_split_brain || row.loses_writes == Answer::Yes => '!',
-                Answer::Yes if row.depends_on.is_empty() => '✓',
-                Answer::No => '✕',
-                Answer::Yes | Answer::Depends | Answer::NotApplicable => '?',
-            };
-            let verdict = both(&row.verdict, &row.data);
-            let (lost, verdict) = (row.lost.get(lang), verdict.get(lang));
-            let space = " ".repeat(lost_width - width(lost));
-            lines.push(format!("{:>3}  {lost}{space}  {mark} {verdict}", index + 1));
-            lines.push(format!("       {}", row.why.get(lang)));
-            if row.loses_writes == Answer::Yes {
-                lines.push(format!("       {}", row.data_why.get(lang)));
-            }
-        }
-        lines.extend(assumptions_text(&self.assumptions, lang));
-        lines.push(String::new());
-        lines.extend(
-            self.notes
-                .iter()
-                .skip(self.assumptions.len())
-                .chain(&self.availability)
-                .map(|note| note.get(lang).to_owned()),
-        );
-        lines.push(format!("\n{}", self.data.get(lang)));
-        lines.extend(self.data_advice.iter().map(|advice| advice.text.get(lang).to_owned()));
-        lines.push(format!("\n{}", self.weakness.get(lang)));
-        lines.extend(self.advice.iter().map(|advice| advice.text.get(lang).to_owned()));
-        lines.join("\n") + "\n"
-    }
-}
-
-/// The columns that a text takes in a terminal, where Chinese characters take two.
-fn width(text: &str) -> usize {
-    let is_wide = |c| matches!(c, '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}');
-    text.chars().map(|c| 1 + usize::from(is_wide(c))).sum()
 }

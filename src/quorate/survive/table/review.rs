@@ -109,7 +109,7 @@ pub(super) fn with_drawbacks(
         );
     }
     if doubts != 0 {
-        drawbacks = words!("{drawbacks} This assessment relies on the assumptions.", drawbacks);
+        drawbacks = words!("{sentence} This assessment relies on the assumptions.", sentence = drawbacks);
     }
     Some(Advice { text: phrases::then(advice.text, drawbacks), ..advice })
 }

@@ -6,6 +6,8 @@ use super::{Advice, advice, availability, data, order, review, rows};
 use crate::model::Text;
 use crate::scenario::{Words, words};
 use crate::survive::model::analysis::{Analysis, Assessment, Assumption};
+use crate::survive::model::durability::recovery_risk;
+use crate::survive::model::facts::Doubts;
 use crate::survive::model::finding::Verdict;
 use crate::survive::model::{Answer, Cluster, Outcome, Step, phrases};
 
@@ -59,6 +61,8 @@ pub struct Row {
     pub is_split_brain: bool,
     /// The outcome in a few words.
     pub verdict: Words,
+    /// The verdict if the assumptions hold. If it depends on them, an asterisk refers to [`Survey::unless`].
+    pub likely: Words,
     /// The reason, with the numbers of that case. It names the case unless it is true of all.
     pub why: Words,
     /// Whether an acknowledged write can be lost. It depends where an operator would have to force a survivor, or where
@@ -66,10 +70,24 @@ pub struct Row {
     pub loses_writes: Answer,
     /// That answer in a few words; empty if the question does not apply.
     pub data: Words,
-    /// How a write is lost, or how a survivor is forced and what that loses; otherwise empty.
+    /// The same if the assumptions hold, like `likely`.
+    pub likely_data: Words,
+    /// How a write is lost, or what a forced recovery risks; otherwise empty.
     pub data_why: Words,
     /// The cases of one or two losses that the row stands for, as indices of units; one loss has its index twice.
     pub(in crate::survive) cases: Vec<[u16; 2]>,
+    pub(super) doubts: Doubts,
+    pub(super) severity: Severity,
+}
+
+/// How bad a row is if the assumptions hold, from the worst to the best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Severity {
+    Stops,
+    LosesWrites,
+    Open,
+    LikelyHarmless,
+    Harmless,
 }
 
 impl Row {
@@ -80,23 +98,60 @@ impl Row {
         steps: Vec<Step>,
     ) -> Self {
         let (cluster, rule, durability) = (analysis.cluster, &analysis.rule, analysis.durability(&steps));
-        let Assessment { finding, outcome, verdict, why, depends_on } = analysis.assess(&steps);
+        let Assessment { finding, outcome, verdict, likely, why, doubts } = analysis.assess(&steps);
+        let is_split_brain = finding.verdict == Verdict::BothSides && !cluster.system.has_token_ring();
+        let severity = match finding.verdict.outcome(cluster.system).writes {
+            Answer::No => Severity::Stops,
+            Answer::Depends | Answer::NotApplicable => Severity::Open,
+            Answer::Yes if is_split_brain || durability.loses == Answer::Yes => Severity::LosesWrites,
+            Answer::Yes if doubts != 0 => Severity::LikelyHarmless,
+            Answer::Yes => Severity::Harmless,
+        };
         let holders = rule.sole_holders(&steps).filter(|_| cluster.system.elects());
         Self {
             group,
             lost,
             leader: holders.map(|holders| holders[0]).or_else(|| finding.leader(cluster, &steps)),
             outcome,
-            depends_on,
-            is_split_brain: finding.verdict == Verdict::BothSides && !cluster.system.has_token_ring(),
+            depends_on: analysis.ids(doubts),
+            is_split_brain,
             verdict,
+            likely,
             why,
             loses_writes: durability.loses,
             data: durability.verdict,
+            likely_data: durability.likely,
             data_why: durability.why,
             steps,
             cases: Vec::new(),
+            doubts,
+            severity,
         }
+    }
+
+    /// The symbol that precedes the verdict.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn mark(&self) -> char {
+        match self.severity {
+            Severity::Stops => '✕',
+            Severity::LosesWrites => '!',
+            Severity::Open | Severity::LikelyHarmless => '?',
+            Severity::Harmless => '✓',
+        }
+    }
+
+    /// Ranks harmful failures before harmless ones, then fewer failures before more, then by severity.
+    fn rank(&self) -> impl Ord {
+        // A rack is one failure, although its step lists several nodes.
+        let failures = match self.group {
+            Group::Sites => 1,
+            Group::Pairs => 2,
+            Group::Nodes | Group::Links | Group::Order => {
+                self.steps.iter().map(|step| step.losses.len()).sum()
+            }
+        };
+        (self.severity > Severity::Open, failures, self.severity)
     }
 }
 
@@ -106,6 +161,12 @@ impl Row {
 pub struct Survey {
     /// The system's rule with the numbers of this cluster, in one sentence.
     pub rule: Words,
+    /// How many members are assumed to be running, and the command that checks it.
+    pub premise: Words,
+    /// Settings that weaken a guarantee, and other limits of all results.
+    pub warnings: Vec<Words>,
+    /// The assumptions on which any row depends, and how to settle them.
+    pub unless: Option<Words>,
     /// The table, sorted by group.
     pub rows: Vec<Row>,
     /// What the results assume. Each of these is also one of the `notes`.
@@ -129,6 +190,17 @@ pub struct Survey {
     pub(in crate::survive) units: Vec<Unit>,
 }
 
+impl Survey {
+    /// The indices of the rows, starting with the weakest.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn weakest_first(&self) -> Vec<usize> {
+        let mut order: Vec<usize> = (0..self.rows.len()).collect();
+        order.sort_by_key(|index| self.rows[*index].rank());
+        order
+    }
+}
+
 impl Cluster {
     /// Finds out what the cluster survives.
     ///
@@ -147,7 +219,7 @@ impl Cluster {
         let mut rows = rows::rows(&analysis, &units, &weak);
         rows.extend(order::rows(&analysis, &units));
         let (assumptions, mut notes) = (analysis.assumptions(), analysis.notes());
-        notes.push((self.system.profile().recovery)());
+        notes.push(recovery_risk(self.system));
         let unavailable = availability::unavailable(self, rule);
         let checked = |advice| review::with_drawbacks(advice, &analysis, &units, &rows);
         // The first node forms no cluster merely by starting: that takes a bootstrap, which is not modelled.
@@ -168,13 +240,6 @@ impl Cluster {
         let qualified = |text: Words| if is_open { conditional(text) } else { text };
         let availability = unavailable.map(availability::sentence).map(qualified);
         weakness = qualified(weakness);
-        if doubts != 0 {
-            weakness = words!(
-                "Some results depend on {facts}. {weakness}",
-                facts = analysis.names(doubts),
-                weakness
-            );
-        }
         let doubtful = rows
             .iter()
             .filter(|row| row.group == Group::Nodes && row.outcome.writes != Answer::Yes)
@@ -183,6 +248,9 @@ impl Cluster {
         let tolerance = weak.tolerance().map(|most| certain.fold(most, usize::min));
         Survey {
             rule: rule.sentence(),
+            premise: self.premise(),
+            warnings: analysis.warnings(),
+            unless: analysis.unless(rows.iter().fold(0, |all, row| all | row.doubts)),
             data: data::sentence(&analysis, &rows),
             data_advice: data::advice(&analysis, &units, &rows).and_then(checked),
             rows,

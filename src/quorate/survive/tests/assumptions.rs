@@ -33,7 +33,8 @@ fn the_summary_does_not_reassure() {
     let cluster = assuming("unused:knob").with_option("failsafe_mode", true);
     let survey = cluster.survey();
     assert!(survey.rows.iter().all(|row| row.outcome.writes != Answer::Yes));
-    assert!(survey.weakness.en.starts_with("Some results depend on knob."));
+    assert!(survey.weakness.en.starts_with("If the assumptions hold"));
+    assert!(survey.unless.as_ref().is_some_and(|unless| unless.en.contains("about knob")));
     assert_eq!(survey.to_json(&cluster, Lang::En)["survives_any"], 0);
 }
 
@@ -41,7 +42,7 @@ fn the_summary_does_not_reassure() {
 fn a_run_carries_the_assumptions() {
     let cluster = assuming("unused:knob");
     let saved = to_json(&cluster.opening(None));
-    assert!(from_json(&saved).expect("a scenario").text.en.contains("depends on knob"));
+    assert!(from_json(&saved).expect("a scenario").text.en.contains("if the assumptions hold"));
     assert_eq!(import(&saved).expect("a cluster").cluster, cluster);
 }
 

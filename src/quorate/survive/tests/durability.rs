@@ -147,7 +147,7 @@ fn the_headline_names_a_quorum_beyond_the_sentinels_and_a_standby_that_is_not_wa
     let said = |id, options| with(id, &options).survey().to_text(crate::model::Lang::En);
     let never = said("three-sentinels", json!({"quorum": 5}));
     assert!(
-        never.contains("Redis never fails over: its quorum is 5") && !never.contains("5 of 3"),
+        never.contains("Redis never fails over, because `quorum` is too high.") && !never.contains("5 of 3"),
         "{never}"
     );
     assert!(said("two-standbys", json!({"synchronous_mode": "on"})).contains("commits have a single copy"));

@@ -47,13 +47,13 @@ fn the_table_counts_machines() {
     let survey = cluster.survey();
     assert_eq!(survey.to_json(&cluster, Lang::En)["survives_any"], 1);
     assert!(survey.rows.iter().all(|row| !row.lost.en.contains("q1")));
-    assert!(survey.to_text(Lang::En).contains("it needs 2 of 3 members and has 1"));
+    assert!(survey.to_text(Lang::En).contains("it needs 2 members and has 1"));
 }
 
 #[test]
 fn a_single_controller_is_said_to_be_separate() {
     let cluster = Cluster::from_json(super::ready("two-standbys")).expect("a cluster");
-    let text = cluster.after_text(&steps(&cluster, "pg-2,pg-3"), Lang::En).expect("an answer");
+    let text = cluster.after_text(&steps(&cluster, "pg-2,pg-3"), true, Lang::En).expect("an answer");
     assert!(text.contains("keeps writing") && text.contains("assumed to run on separate hosts"), "{text}");
 }
 

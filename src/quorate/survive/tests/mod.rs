@@ -116,7 +116,7 @@ fn steps_are_answered_one_by_one() {
     );
     let galera = Cluster::from_json(ready("five-galera-nodes")).expect("a cluster");
     let steps = [galera.step("db-1, db-2, db-3", true).expect("three nodes")];
-    assert!(galera.after_text(&steps, Lang::En).expect("a line").contains("db-3: keeps writing."));
+    assert!(galera.after_text(&steps, true, Lang::En).expect("a line").contains("db-3: keeps writing."));
     let rack = answer(ready("three-racks"), r#"{"steps": [{"lose": ["a"]}, {"lose": ["Frankfurt/b"]}]}"#)
         .expect("an answer");
     assert_eq!([&rack["steps"][0]["have"], &rack["have"], &rack["need"]], [2, 1, 2]);
@@ -157,7 +157,7 @@ fn an_unknown_name_is_refused_with_the_names_that_there_are() {
     assert!(plain.contains("a node (a, controller-2), but got"), "{plain}");
     for refusal in [cluster.loss("a.example").map(drop), cluster.assign("east=10.0.0.2")] {
         let said = refusal.expect_err("an address").to_string();
-        assert!(said.contains("(a, controller-2; imported host names have no domain"), "{said}");
+        assert!(said.contains("(a, controller-2; an address must appear in the input"), "{said}");
     }
 }
 

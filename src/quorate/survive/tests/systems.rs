@@ -83,7 +83,7 @@ fn a_cluster_in_which_nothing_has_started_has_one_row_and_no_advice() {
 #[test]
 fn the_notes_say_where_a_system_differs_from_its_kin() {
     for (system, options, note) in [
-        ("galera", json!({}), "`pc.bootstrap`"),
+        ("galera", json!({}), "`pc.recovery`"),
         ("kraft", json!({}), "since Kafka 4.0"),
         ("consul", json!({}), "`consul leave`"),
         ("scylladb", json!({"consistency": "EACH_QUORUM"}), "only for writes"),
@@ -114,19 +114,11 @@ fn those_who_are_named_for_a_fork_can_cause_one() {
 }
 
 #[test]
-fn all_recovery_advice_ends_with_the_same_source_in_both_languages() {
+fn the_risk_of_recovery_ends_with_the_same_guide_in_both_languages() {
     for system in System::ALL {
-        let advice = (system.profile().recovery)();
+        let advice = crate::survive::model::durability::recovery_risk(*system);
         let (_, page) = advice.en.rsplit_once("See https://").unwrap_or_else(|| panic!("{system:?}"));
         assert!(page.contains('/') && !page.contains(' '), "{}", advice.en);
         assert!(advice.get(crate::model::Lang::Zh).contains(page.trim_end_matches('.')), "{page}");
-    }
-}
-
-#[test]
-fn recovery_advice_restores_the_quorum_before_a_command_that_needs_it() {
-    for (system, step) in [("zookeeper", "start a new ensemble"), ("scylladb", "requires a Raft quorum")] {
-        let said = after(&document(system, "a1 a2 a3", json!({})), &["a1,a2"]).to_string();
-        assert!(said.contains(step), "{said}");
     }
 }

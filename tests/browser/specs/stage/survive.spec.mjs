@@ -48,11 +48,14 @@ test("the table follows a node that is dragged to another site", async ({ page }
 });
 
 test("a pasted file is asked for its sites, and its addresses get into no link", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
   await page.goto("./#scenario=cluster/two-sites");
   await button(page, "Paste your own").click();
   await page.getByLabel("Your configuration").fill([1, 2, 3].map((id) => `server.${id}=10.20.30.${id}:2888:3888`).join("\n"));
   await button(page, "Read it").click();
   await expect(table(page)).toContainText("Where are these nodes located?");
+  await expect(table(page)).toContainText("Assumes 3 of 3 members running");
+  await expect(page.locator(".survive-table")).toBeInViewport({ ratio: 1 });
   await check(page, "the form of a cluster");
   for (const [place, name] of ["east", "east", "west"].entries()) {
     const field = table(page).getByLabel(/: Site$/).nth(place);
@@ -94,6 +97,7 @@ test("a pasted sentinel.conf loses a write, and the advice shortens the window",
   await button(page, "Read it").click();
   await expect(row(page, "all links of redis-1")).toContainText("however long that lasts");
   const assumed = table(page).locator(".survive-assumed code", { hasText: "min-replicas-to-write" });
+  await table(page).getByText(/^Assumptions/).click();
   await expect(assumed).toBeVisible();
   await expect(table(page)).not.toContainText("`");
   await expect(page.locator(".toast")).toHaveCount(0);
@@ -156,7 +160,9 @@ test("an assumption survives a reload and an embed, until it is confirmed", asyn
   const { hash } = new URL(page.url());
   for (const address of [`./?embed${hash}&open=watch`, `./${hash}`]) {
     await page.goto(address);
-    await expect(row(page, "any 1 node")).toContainText("depends on knob");
+    await expect(row(page, "any 1 node")).toContainText("keeps writing*");
+    await expect(table(page).locator(".survive-unless")).toContainText("unless the assumption about knob is wrong");
+    await table(page).getByText(/^Assumptions/).click();
     await expect(table(page).locator(".survive-assumed")).toContainText("does not model knob");
   }
   await check(page, "the assumptions of a cluster");
@@ -170,7 +176,7 @@ test("the weakest row comes first, and the table fits a laptop", async ({ page }
   await page.goto("./#scenario=cluster/two-sites");
   await expect(page.locator(".survive-table button").first()).toContainText(/^Frankfurt.*stops/);
   await expect(table(page).getByText("Other failures")).toBeInViewport();
-  await table(page).getByText("If the failed nodes cannot be restored").click();
+  await table(page).getByText("What a forced recovery risks").click();
   await expect(table(page).getByRole("link")).toHaveAttribute("href", /^https:\/\/etcd\.io\//);
 });
 
@@ -180,4 +186,17 @@ test("opened files complement the pasted text", async ({ page }) => {
   await page.getByLabel("Your configuration").fill("sentinel monitor shop 10.20.30.1 6379 2");
   await page.getByLabel("Open files").setInputFiles({ name: "redis.conf", mimeType: "text/plain", buffer: Buffer.from("min-replicas-to-write 1") });
   await addressWith(page, ({ cluster }) => cluster?.options?.quorum === 2 && cluster.options["min-replicas-to-write"] === 1);
+});
+
+test("the name of each pasted address is shown, but not stored", async ({ page }) => {
+  await page.goto("./#scenario=cluster/two-sites");
+  await button(page, "Paste your own").click();
+  await page.getByLabel("Your configuration").fill([1, 2, 3].map((id) => `server.${id}=10.20.30.${id}:2888:3888`).join("\n"));
+  await button(page, "Read it").click();
+  await expect(table(page).getByText("10.20.30.2 = server.2")).toBeVisible();
+  await addressWith(page, ({ cluster }) => cluster?.system === "zookeeper");
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain("10.20.30");
+  await page.reload();
+  await expect(table(page)).toContainText("server.2");
+  await expect(table(page)).not.toContainText("10.20.30");
 });

@@ -103,11 +103,7 @@ fn a_row_that_needs_a_missing_setting_has_no_run_and_another_row_opens() {
 fn runs_and_comparisons_keep_the_assumptions() {
     let cluster = colocated("postgresql-patroni", "a b c", json!({"assumptions": ["unused:watchdog"]}));
     let run = run(&cluster, "a").expect("a run");
-    assert!(
-        writes(&run) && run.text.en.contains("the case in which the assumptions hold"),
-        "{}",
-        run.text.en
-    );
+    assert!(writes(&run) && run.text.en.contains("if the assumptions hold"), "{}", run.text.en);
     assert_eq!(run.cluster.as_deref(), Some(&cluster.to_value()));
     let safer = cluster.with_option("synchronous_mode", "on");
     let said =

@@ -3,7 +3,7 @@
 crate::model::translations!(crate::survive::systems::cassandra);
 
 use super::Descriptor;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Design, Profile};
 use crate::survive::model::rule::Rule;
@@ -28,7 +28,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ],
         nodes_max: 500,
         counts: |node| node.started,
-        ..Profile::new("cassandra", "Cassandra", Design::TokenRing, new_rule, recovery)
+        health: "nodetool status",
+        guide: "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html",
+        ..Profile::new("cassandra", "Cassandra", Design::TokenRing, new_rule)
     },
     formats: &[],
     changes: &[],
@@ -38,10 +40,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(rule::Cassandra::new(cluster)?))
-}
-
-fn recovery() -> Words {
-    words!(
-        "If the failed nodes will never return, replace them using `replace_address_first_boot` and run a repair, or remove them with `nodetool removenode`. Writes that existed only on those nodes are lost. See https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html"
-    )
 }

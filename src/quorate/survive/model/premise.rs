@@ -1,0 +1,42 @@
+//! The premise of every answer: which members are running.
+
+use super::profile::Arbiters;
+use super::{Cluster, Member, phrases};
+use crate::scenario::{Words, words};
+
+impl Cluster {
+    /// How many members are assumed to be running, and the command that checks it.
+    pub(in crate::survive) fn premise(&self) -> Words {
+        let profile = self.system.profile();
+        let count = |nodes: &[&Member], what: Words| {
+            let running = nodes.iter().filter(|node| node.started).count();
+            words!("{running} of {all} {what}", running, all = nodes.len(), what)
+        };
+        // The system's own status lists sentinels and controllers apart from the servers.
+        let (others, members): (Vec<_>, Vec<_>) =
+            self.nodes.iter().partition(|node| node.arbiter && self.system.fails_over());
+        let others = match (others.as_slice(), profile.arbiters) {
+            ([], _) => None,
+            ([only], Arbiters::Controller(_)) => {
+                only.started.then(|| words!("the node “{name}”", name = only.name))
+            }
+            (_, Arbiters::Controller(name)) => Some(count(&others, words!("{name} nodes", name))),
+            _ => Some(count(&others, words!("sentinels"))),
+        };
+        let members =
+            count(&members, if self.system.fails_over() { words!("servers") } else { words!("members") });
+        let running = phrases::all_of([members].into_iter().chain(others).collect());
+        let down: Vec<_> =
+            self.nodes.iter().filter(|node| !node.started).map(|node| phrases::name(&node.name)).collect();
+        let command = profile.health;
+        match down.is_empty() {
+            true => words!("Assumes {running} running. Check with `{command}`.", running, command),
+            false => words!(
+                "Assumes {running} running, and {names} down. Check with `{command}`.",
+                running,
+                names = phrases::all_of(down),
+                command
+            ),
+        }
+    }
+}
