@@ -5,8 +5,8 @@
 use super::facts;
 use crate::quorum::Stake;
 use crate::scenario::{Refusal, words};
-use crate::survive::input::source::whole;
-use crate::survive::input::{Report, json, names};
+use crate::survive::input::source::{line_at, whole};
+use crate::survive::input::{Report, health, json};
 use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde::de::{
@@ -15,16 +15,16 @@ use serde::de::{
 use serde_json::{Map, Value};
 use std::cell::Cell;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fmt;
 
 /// The keys that lead to validators or describe them. The values of all others are dropped, at any depth.
 #[rustfmt::skip]
-const KEPT: [&str; 31] = [
+const KEPT: [&str; 35] = [
     "result", "genesis", "consensus", "validators", "address", "name", "power", "voting_power", "total", "pagination",
     "app_state", "staking", "params", "max_validators", "tokens", "jailed", "description", "moniker",
     "genutil", "gen_txs", "gentxs", "body", "messages", "msg", "@type", "type", "value", "amount",
-    "ccvconsumer", "provider", "initial_val_set",
+    "ccvconsumer", "provider", "initial_val_set", "signed_header", "commit", "signatures", "validator_address",
 ];
 
 /// Where validators are listed with their powers; the first list that has any counts. A consumer chain of Interchain
@@ -53,7 +53,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let (Pruned(file), mut end) = json::parse_as(text, start)?;
     report.account_span(text, start..end);
     let genesis = unwrapped(&file);
-    let (mut nodes, mut addresses) = (Vec::new(), BTreeSet::new());
+    let (mut nodes, mut addresses) = (Vec::new(), BTreeMap::new());
     listed(genesis, &mut nodes, &mut addresses)?;
     // `/validators` answers with at most 100 at a time, so its pages may follow each other.
     let total = Stake::from_json(genesis.get("total").unwrap_or(&genesis["pagination"]["total"]));
@@ -76,7 +76,24 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         let expected = words!("a genesis file with validators, or a response from `/validators`");
         return Err(whole(expected, words!("a file without validators")));
     }
-    names::assign(&mut nodes, |index| format!("validator-{}", index + 1));
+    report.name_nodes(&mut nodes, "validator");
+    if let Some(start) = json::start(&text[end..]).map(|start| end + start)
+        && let Ok((Pruned(reply), end)) = json::parse_as(text, start)
+        && let Some(signatures) = unwrapped(&reply)["signed_header"]["commit"]["signatures"].as_array()
+    {
+        // In the response of `/commit`, the entry of an absent validator has no address.
+        let signers = signatures
+            .iter()
+            .filter_map(|own| own["validator_address"].as_str().filter(|own| !own.is_empty()));
+        let signers: Option<Vec<_>> = signers.map(|own| addresses.get(own).copied()).collect();
+        if let Some(signers) = signers.filter(|_| signatures.len() == nodes.len()) {
+            let line = line_at(text, start);
+            for index in (0..nodes.len()).filter(|index| !signers.contains(index)) {
+                health::mark_down(&mut nodes[index], line, report);
+            }
+            report.account_span(text, start..end);
+        }
+    }
     Ok(Cluster::new(System::CometBft, nodes))
 }
 
@@ -85,7 +102,11 @@ fn unwrapped(file: &Value) -> &Value {
 }
 
 /// Adds the validators that are listed with their powers.
-fn listed(genesis: &Value, nodes: &mut Vec<Member>, addresses: &mut BTreeSet<String>) -> Result<(), Refusal> {
+fn listed(
+    genesis: &Value,
+    nodes: &mut Vec<Member>,
+    addresses: &mut BTreeMap<String, usize>,
+) -> Result<(), Refusal> {
     let at = |path: &str| json::items(path.split('.').fold(genesis, |value, key| &value[key]));
     let (path, list) =
         LISTS.iter().map(|path| (*path, at(path))).find(|(_, list)| !list.is_empty()).unwrap_or_default();
@@ -96,11 +117,12 @@ fn listed(genesis: &Value, nodes: &mut Vec<Member>, addresses: &mut BTreeSet<Str
         let power =
             Stake::from_json(&validator[key]).filter(|power| (Stake::new(1)..=Stake::MAX).contains(power));
         let mut node = Member::new(validator["name"].as_str().unwrap_or_default());
+        node.down = validator["jailed"] == true;
+        node.started = !node.down;
         node.votes = power.ok_or_else(|| refuse(key, words!("a whole number from 1 to 2⁶⁰")))?;
-        if validator["address"]
-            .as_str()
-            .is_some_and(|address| !address.is_empty() && !addresses.insert(address.into()))
-        {
+        if validator["address"].as_str().is_some_and(|address| {
+            !address.is_empty() && addresses.insert(address.into(), nodes.len()).is_some()
+        }) {
             return Err(refuse("address", words!("unique among the validators")));
         }
         nodes.push(node);

@@ -8,7 +8,7 @@ mod rule;
 
 use super::Descriptor;
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::profile::{Design, Profile, Service};
 use crate::survive::model::rule::Rule;
@@ -23,7 +23,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         nodes_max: NODES_MAX,
         votes_max: Stake::MAX,
         facts: facts::ALL,
-        ..Profile::new("cometbft", "CometBFT", Design::Peers, new_rule, recovery)
+        health: "curl NODE:26657/commit",
+        guide: "https://github.com/cometbft/cometbft/blob/main/spec/consensus/consensus.md",
+        ..Profile::new("cometbft", "CometBFT", Design::Peers, new_rule)
     },
     formats: &[Format {
         is_large: true,
@@ -42,10 +44,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(rule::CometBft::new(cluster)))
-}
-
-fn recovery() -> Words {
-    words!(
-        "If a third or more of the voting power is permanently lost, the chain cannot recover automatically. The remaining validators must agree on a fork and a new validator set outside the protocol. See https://github.com/cometbft/cometbft/blob/main/spec/consensus/consensus.md"
-    )
 }

@@ -82,25 +82,23 @@ impl Rule for CometBft {
         let Tally { all, need, .. } = self.tally(0);
         // Two quorums share at least this much, and all of it has signed twice.
         let (halt, fork) = (all - need + 1, 2 * need - all);
+        let name = |node: usize| phrases::name(&cluster.nodes[node].name);
+        let who =
+            forkers(&self.powers, need).map(|nodes| phrases::all_of(nodes.into_iter().map(name).collect()));
+        let example = who.map(|who| words!("For example, this set can cause it: {who}.", who));
         vec![
             words!(
                 "Validators with a combined voting power of {halt} can halt the chain by not voting. A smallest such set is {who}.",
                 halt,
                 who = fewest(cluster, halt)
             ),
-            match forkers(&self.powers, need) {
-                Some(nodes) => words!(
-                    "A fork requires double-signing by validators with a combined voting power of at least {fork}. For example, this set can cause it: {who}.",
-                    fork,
-                    who = phrases::all_of(
-                        nodes.iter().map(|node| phrases::name(&cluster.nodes[*node].name)).collect()
-                    )
-                ),
-                None => words!(
+            phrases::then(
+                words!(
                     "A fork requires double-signing by validators with a combined voting power of at least {fork}.",
                     fork
                 ),
-            },
+                example.unwrap_or_default(),
+            ),
             words!("A halted chain still serves queries about committed blocks."),
         ]
     }

@@ -1,4 +1,4 @@
-//! The output of `consul operator raft list-peers`, and with it that of `consul operator autopilot get-config`.
+//! The output of `consul operator raft list-peers`, and with it those of `autopilot get-config` and `consul members`.
 //!
 //! Nomad prints the same table. Its rows are left out, or refused if there are no others.
 
@@ -6,7 +6,7 @@ use super::facts;
 use crate::scenario::{Refusal, words};
 use crate::survive::input::lists::{List, Lists, below_empty_line, doubt, gap, repeated};
 use crate::survive::input::source::{Line, lines, refuse_line};
-use crate::survive::input::{Report, hosts, names};
+use crate::survive::input::{Report, health, hosts};
 use crate::survive::model::facts::{LAST_LIST, UNUSED};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
@@ -24,6 +24,9 @@ const HARMLESS: [&str; 4] =
 
 /// The default of `MaxTrailingLogs`. Autopilot considers a server unhealthy if it trails by more commits.
 const LAG_MAX: u64 = 250;
+
+/// The name of a server that is still in the Raft configuration, but no longer a known member.
+const STALE: &str = "(unknown)";
 
 /// A server, as it is listed.
 struct Peer<'a> {
@@ -49,7 +52,7 @@ pub(super) fn is_list(text: &str) -> bool {
 
 /// Reads the servers.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let (mut lists, mut settings) = (Lists::new(), Vec::new());
+    let (mut lists, mut settings, mut failed) = (Lists::new(), Vec::new(), Vec::new());
     let (mut is_in_table, mut asks_nomad, mut first_of_nomad) = (false, false, None);
     for line in lines(text) {
         if let Some(peer) = peer(line.text) {
@@ -75,7 +78,11 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
             }
             [key, "=", "\"\""] if TAGS.contains(key) => report.account(line),
             [key, "=", _] if HARMLESS.contains(key) => report.account(line),
-            ["Node", "ID", ..] => report.account(line),
+            ["Node", "ID" | "Address", ..] => report.account(line),
+            [node, _, status @ ("alive" | "failed" | "leaving" | "left"), _, ..] if has_address => {
+                failed.extend((*status != "alive").then_some((line.number, *node)));
+                report.account(line);
+            }
             [key, "=", _] if TAGS.contains(key) => report.not_modelled(line, &UNUSED, key),
             _ if is_in_table && (has_address || has_vote) => {
                 return Err(line.refuse(words!("a complete row of `consul operator raft list-peers`")));
@@ -106,7 +113,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         doubt(line.number, gap(), report);
     }
     let options = settings.into_iter().map(|(_, option)| option).collect();
-    Ok(Cluster { options, ..Cluster::new(System::Consul, servers(peers, report)?) })
+    Ok(Cluster { options, ..Cluster::new(System::Consul, servers(&peers, &failed, report)?) })
 }
 
 /// The first row below a comment or a label, such as `dc2:`, within a list.
@@ -117,29 +124,42 @@ fn below_label<'a>(text: &str, peers: &List<'a, Peer<'a>>) -> Option<Line<'a>> {
     peers.iter().map(|(line, _)| *line).find(|line| line.number > label.number)
 }
 
-/// The nodes of one list.
-fn servers(peers: List<'_, Peer<'_>>, report: &mut Report) -> Result<Vec<Member>, Refusal> {
-    if let Some((line, _)) = peers.iter().filter(|(_, peer)| peer.leads).nth(1) {
-        return Err(line
-            .refuse(words!("a follower, because the list already has a leader (paste one list at a time)")));
+/// The nodes of one list. `failed` has the lines and names of the agents that gossip does not find alive.
+fn servers(
+    peers: &List<'_, Peer<'_>>,
+    failed: &[(usize, &str)],
+    report: &mut Report,
+) -> Result<Vec<Member>, Refusal> {
+    let leaders: Vec<_> =
+        peers.iter().filter(|(_, peer)| peer.leads).map(|(line, peer)| (line.number, peer.id)).collect();
+    health::check_one_leader(&leaders)?;
+    if leaders.is_empty() {
+        report.assume(&facts::LAGGING, "");
     }
     hosts::check_voters(peers.iter().filter(|(_, peer)| peer.is_voter).map(|(_, peer)| peer.address), report);
-    let (mut nodes, mut ids) = (Vec::new(), BTreeSet::new());
-    for (line, peer) in peers {
+    let member =
+        |peer: &Peer<'_>| Member { learner: !peer.is_voter, ..Member::new(peer.node.replace(STALE, "")) };
+    let mut nodes: Vec<_> = peers.iter().map(|(_, peer)| member(peer)).collect();
+    report.name_nodes(&mut nodes, "consul");
+    let mut ids = BTreeSet::new();
+    for ((line, peer), node) in peers.iter().zip(&mut nodes) {
         if !ids.insert(peer.id) {
-            return Err(repeated(line));
+            return Err(repeated(*line));
+        }
+        report.address(&node.name, peer.address);
+        if peer.node.contains('.') {
+            report.address(&node.name, peer.node);
         }
         let lag = line.text.split_whitespace().nth(7).and_then(|word| word.parse::<u64>().ok());
-        if peer.is_voter && lag.is_some_and(|lag| lag > LAG_MAX) {
-            report.assume(&facts::LAGGING, "");
+        if peer.node == STALE || lag > Some(LAG_MAX) {
+            health::mark_down(node, line.number, report);
+        } else if let Some((line, _)) = failed.iter().find(|(_, name)| hosts::is_same(name, peer.node)) {
+            health::mark_down(node, *line, report);
         }
-        let name = if peer.node == "(unknown)" { "" } else { peer.node };
-        nodes.push(Member { learner: !peer.is_voter, ..Member::new(name) });
+        if node.learner {
+            report.assume(&facts::NON_VOTERS, "");
+        }
     }
-    if nodes.iter().any(|node| node.learner) {
-        report.assume(&facts::NON_VOTERS, "");
-    }
-    names::assign(&mut nodes, |index| format!("consul-{}", index + 1));
     Ok(nodes)
 }
 
@@ -234,6 +254,6 @@ mod tests {
         assert_eq!(summary(&two), "far 1");
         assert!(notes(&two).starts_with("Line 7: another list"));
         let members = format!("{CONSUL}Node Address Status Type\nweb 10.0.0.9:8301 alive client");
-        assert!(notes(&members).contains("Line 7: this looks like"));
+        assert_eq!(cluster(&members), cluster(CONSUL));
     }
 }

@@ -24,9 +24,11 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             option("cleanup_dead_servers", OptionKind::Choice(&["true", "false"])),
             option("min_quorum", OptionKind::Number),
         ],
-        counts: |node| node.started,
+        counts: |node| node.started || node.down,
         facts: facts::ALL,
-        ..Profile::new("consul", "Consul", Design::Election, new_rule, recovery)
+        health: "consul members",
+        guide: "https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage",
+        ..Profile::new("consul", "Consul", Design::Election, new_rule)
     },
     formats: &[Format::new(11, Sign::Line(import::is_list), import::read)],
     changes: &[
@@ -75,10 +77,4 @@ fn notes(cluster: &Cluster) -> Vec<Words> {
         ));
     }
     notes
-}
-
-fn recovery() -> Words {
-    words!(
-        "If the failed servers will never return, stop the remaining servers, list them in an identical `raft/peers.json` on each, and restart them. This can lose committed writes and commit uncommitted ones. See https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage"
-    )
 }

@@ -2,21 +2,16 @@
 
 use crate::scenario::words;
 use crate::survive::model::Cluster;
-use crate::survive::model::facts::{Fact, Scope};
+use crate::survive::model::facts::{Fact, UNUSED};
 
 pub(super) const ALL: &[Fact] = &[VOTEQUORUM, NODE_IDS, TIE_BREAKER, ONE_VOTE_EACH];
 
 pub(super) const VOTEQUORUM: Fact = Fact {
-    scope: Scope::Everything,
-    ..Fact::new(
-        "votequorum",
-        |_| words!("the quorum provider"),
-        |_| {
-            words!(
-                "The input has no `provider: corosync_votequorum`, so it is assumed. Without a provider, every partition is quorate. Paste the complete `corosync.conf`."
-            )
-        },
-    )
+    id: "votequorum",
+    name: |_| words!("the quorum provider"),
+    assumption: |_| words!("The provider is assumed to be votequorum. Without one, every side is quorate."),
+    command: "cat /etc/corosync/corosync.conf",
+    ..UNUSED
 };
 
 pub(super) const NODE_IDS: Fact = Fact {
@@ -33,16 +28,13 @@ pub(super) const NODE_IDS: Fact = Fact {
 };
 
 pub(super) const TIE_BREAKER: Fact = Fact {
+    command: "cat /etc/corosync/corosync.conf",
     is_open: |cluster, _| !cluster.options.contains_key(tie_option(cluster)),
     alternatives: other_tie_breakers,
     ..Fact::new(
         "tie-breaker",
         |_| words!("the tie-breaker setting"),
-        |_| {
-            words!(
-                "The side with the lowest node ID is assumed to win a tie, which is the default. To confirm this, paste `corosync.conf`."
-            )
-        },
+        |_| words!("The side with the lowest node ID is assumed to win a tie, which is the default."),
     )
 };
 

@@ -42,6 +42,8 @@ pub(super) struct Nodelist {
     /// A quorum device may be the last, and has no id.
     pub nodes: Vec<Member>,
     pub ids: Vec<u64>,
+    /// The addresses of each node, separated by commas.
+    pub addresses: Vec<String>,
     /// Whether the ids are only the places in the list, as the file does not tell the real ones.
     pub is_guessed: bool,
 }
@@ -90,9 +92,10 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     }
     let ring = list.nodes.len();
     list.nodes.extend(device);
-    cluster.nodes = list.named();
+    list.addresses.extend(find(&entries, "quorum.device.net.host").map(|(_, host)| host.into()));
+    cluster.nodes = list.named(report);
     cluster.check().map_err(|refusal| at_its_line(refusal, &entries, ring))?;
-    super::quorumtool::account_if_consistent(text, &cluster, report);
+    super::quorumtool::account_if_consistent(text, &cluster, report)?;
     Ok(cluster)
 }
 
@@ -232,7 +235,7 @@ fn device(entries: &[Entry<'_>], list: &Nodelist, report: &mut Report) -> Result
 }
 
 fn nodelist(entries: &[Entry<'_>]) -> Result<Nodelist, Refusal> {
-    let (mut nodes, mut ids) = (Vec::new(), Vec::new());
+    let (mut nodes, mut ids, mut addresses) = (Vec::new(), Vec::new(), Vec::new());
     for node in entries.chunk_by(|_, next| next.path.starts_with("nodelist.node.")) {
         let Some(opening) = node.first().filter(|entry| entry.path == "nodelist.node") else { continue };
         if nodes.len() as u64 == NODES_MAX {
@@ -254,12 +257,19 @@ fn nodelist(entries: &[Entry<'_>]) -> Result<Nodelist, Refusal> {
             let line = field("nodeid").map_or(opening.line, |(line, _)| line);
             return Err(repeated(line));
         }
+        let known = ["ring0_addr", "ring1_addr", "name"].map(|key| field(key).map_or("", |(_, own)| own));
+        addresses.push(known.join(","));
         ids.push(id);
         nodes.push(member);
     }
     let known: Option<Vec<u64>> = ids.into_iter().collect();
     let is_guessed = known.is_none();
-    Ok(Nodelist { ids: known.unwrap_or_else(|| (1..=nodes.len() as u64).collect()), nodes, is_guessed })
+    Ok(Nodelist {
+        ids: known.unwrap_or_else(|| (1..=nodes.len() as u64).collect()),
+        nodes,
+        addresses,
+        is_guessed,
+    })
 }
 
 /// The nodes of a multicast cluster, of which the file tells only the votes.
@@ -283,13 +293,14 @@ fn unlisted(entries: &[Entry<'_>], report: &mut Report) -> Result<Nodelist, Refu
     Ok(Nodelist {
         nodes: vec![Member::new(""); count as usize],
         ids: (1..=count).collect(),
+        addresses: vec![String::new(); count as usize],
         is_guessed: true,
     })
 }
 
 impl Nodelist {
     /// The nodes with their final ids and names.
-    pub fn named(&self) -> Vec<Member> {
+    pub fn named(&self, report: &mut Report) -> Vec<Member> {
         let mut nodes = self.nodes.clone();
         if !self.is_in_order() {
             nodes.iter_mut().zip(&self.ids).for_each(|(node, id)| node.id = Some(self.public_id(*id)));
@@ -298,6 +309,7 @@ impl Nodelist {
             self.ids.get(index).map_or("qdevice".into(), |&id| format!("node-{}", self.public_id(id)))
         };
         names::assign(&mut nodes, numbered);
+        nodes.iter().zip(&self.addresses).for_each(|(node, own)| report.address(&node.name, own));
         nodes
     }
 

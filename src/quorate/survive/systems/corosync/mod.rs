@@ -12,7 +12,7 @@ mod settings;
 use super::Descriptor;
 use crate::model::Manner;
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile, Service};
@@ -38,7 +38,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ],
         votes_max: Stake::new(u32::MAX as u128),
         facts: facts::ALL,
-        ..Profile::new("corosync", "corosync", Design::Peers, new_rule, recovery)
+        health: "corosync-quorumtool -s",
+        guide: "https://github.com/corosync/corosync/blob/main/man/corosync-quorumtool.8",
+        ..Profile::new("corosync", "corosync", Design::Peers, new_rule)
     },
     formats: &[
         Format::new(8, Sign::Line(import::is_config), import::read),
@@ -71,9 +73,3 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 }
 
 const ENDS: OptionKind = OptionKind::Choice(&["lowest", "highest"]);
-
-fn recovery() -> Words {
-    words!(
-        "Once the failed nodes are powered off or fenced, you can lower the expected votes with `corosync-quorumtool -e`. If they are still running, both sides can become quorate. See https://github.com/corosync/corosync/blob/main/man/corosync-quorumtool.8"
-    )
-}

@@ -6,6 +6,7 @@ use super::facts;
 use super::import::Nodelist;
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
+use crate::survive::input::health::degraded;
 use crate::survive::input::lists::{Lists, repeated};
 use crate::survive::input::source::{Line, lines, refuse_line, whole};
 use crate::survive::model::{Cluster, Member, System};
@@ -46,7 +47,12 @@ pub(super) fn is_status(text: &str) -> bool {
 }
 
 /// Accounts for status output that accompanies a configuration, if both have the same votes and flags.
-pub(super) fn account_if_consistent(text: &str, configured: &Cluster, report: &mut Report) {
+pub(super) fn account_if_consistent(
+    text: &str,
+    configured: &Cluster,
+    report: &mut Report,
+) -> Result<(), Refusal> {
+    check_health(text, configured.nodes.iter().map(Member::weight).sum())?;
     let summary = |cluster: &Cluster| {
         let mut votes: Vec<_> = cluster.nodes.iter().map(Member::weight).collect();
         votes.sort_unstable();
@@ -57,6 +63,18 @@ pub(super) fn account_if_consistent(text: &str, configured: &Cluster, report: &m
     if read(text, &mut Report::default()).is_ok_and(|status| summary(&status) == summary(configured)) {
         account(text, report);
     }
+    Ok(())
+}
+
+/// Rejects a status without a quorum, with fewer than these votes, or in which a node lacks the device's vote.
+fn check_health(text: &str, votes: u128) -> Result<(), Refusal> {
+    let is_degraded = |line: &Line<'_>| match line.text.split_whitespace().collect::<Vec<_>>()[..] {
+        ["Quorate:", answer] => answer == "No",
+        ["Total", "votes:", total] => total.parse().is_ok_and(|total: u128| total < votes),
+        [_, _, state, ..] => state.starts_with("NA,") || state.contains(",NV,") || state == "NR",
+        _ => false,
+    };
+    lines(text).find(is_degraded).map_or(Ok(()), |line| Err(degraded(line.number)))
 }
 
 fn account(text: &str, report: &mut Report) {
@@ -115,6 +133,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         );
         return Err(refuse_line(line.number, expected, words!("a device that casts no votes")));
     }
+    check_health(text, expected.into())?;
     let options = options(flags_line, flags, report)?;
     if ids.contains(&DEVICE_ID) || options.contains_key("auto_tie_breaker") {
         report.assume(&facts::TIE_BREAKER, "");
@@ -124,11 +143,13 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         let arbiter = row.id == DEVICE_ID;
         Member { votes: row.votes.into(), arbiter, ..Member::new(if arbiter { "" } else { row.name }) }
     };
+    let addresses =
+        rows.iter().filter(|(_, row)| row.id != DEVICE_ID).map(|(_, row)| row.name.into()).collect();
     let nodes = rows.iter().map(member).collect();
     let ids = ids.into_iter().filter(|id| *id != DEVICE_ID).collect();
     Ok(Cluster {
         options,
-        ..Cluster::new(System::Corosync, Nodelist { nodes, ids, is_guessed: false }.named())
+        ..Cluster::new(System::Corosync, Nodelist { nodes, ids, addresses, is_guessed: false }.named(report))
     })
 }
 

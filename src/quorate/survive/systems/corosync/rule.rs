@@ -21,6 +21,8 @@ pub(super) struct Corosync {
     device: Weights,
     places: Vec<usize>,
     by_id: Vec<usize>,
+    /// The votes of the nodes that are down, which `wait_for_all` has already seen.
+    down: u128,
 }
 
 /// The nodes that are up at some places, at some time.
@@ -47,6 +49,7 @@ impl Corosync {
             device: Weights::new(cluster, |node| if node.arbiter { node.weight() } else { 0 }),
             places: cluster.nodes.iter().map(Member::place).collect(),
             by_id: settings::by_id(cluster),
+            down: cluster.nodes.iter().filter(|node| node.down && !node.started).map(Member::weight).sum(),
         })
     }
 
@@ -178,7 +181,7 @@ impl Rule for Corosync {
         let all = Membership { damage: Damage::default(), places: Places::MAX };
         let mut memory = Memory { expected, previous: all.clone(), last_majority: all };
         let mut finding = self.settle(&damage, Places::MAX, &memory);
-        if self.settings.wait_for_all && finding.tally.have < expected {
+        if self.settings.wait_for_all && finding.tally.have + self.down < expected {
             return Finding::stops(Tally { need: expected, ..finding.tally }, waiting);
         }
         // A side that has lost its quorum gets it back only if it need not wait for all, and the device turns to it

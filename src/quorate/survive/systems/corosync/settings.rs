@@ -77,7 +77,7 @@ impl Settings {
         let (two_node, wait_for_all) = (flag("two_node")?.unwrap_or(false), flag("wait_for_all")?);
         let (tie_breakers, are_listed) = preference(cluster, "auto_tie_breaker_node")?;
         let listed: u128 = cluster.nodes.iter().map(Member::weight).sum();
-        let started = cluster.nodes.iter().filter(|node| node.started).map(Member::weight).sum();
+        let started = cluster.nodes.iter().filter(|node| node.started || node.down).map(Member::weight).sum();
         let mut settings = Self {
             two_node,
             wait_for_all: wait_for_all.unwrap_or(two_node),

@@ -2,34 +2,20 @@
 
 use crate::scenario::words;
 use crate::survive::model::Cluster;
-use crate::survive::model::facts::{Fact, Scope};
+use crate::survive::model::facts::{self, Fact};
 
 pub(super) const ALL: &[Fact] = &[NO_LEARNERS, UNHEALTHY];
 
-pub(super) const UNHEALTHY: Fact = Fact {
-    scope: Scope::Everything,
-    ..Fact::new(
-        "unhealthy",
-        |_| words!("the unhealthy member"),
-        |_| {
-            words!(
-                "A member failed a health check, but is assumed to be running. Paste only the member list, and include that member in the failure that you test."
-            )
-        },
-    )
-};
+pub(super) const UNHEALTHY: Fact = Fact { command: "etcdctl endpoint health --cluster", ..facts::UNHEALTHY };
 
 pub(super) const NO_LEARNERS: Fact = Fact {
     is_open: |cluster, _| !cluster.nodes.iter().any(|node| node.learner),
     alternatives: with_a_learner,
+    command: "ETCDCTL_API=3 etcdctl member list",
     ..Fact::new(
         "no-learners",
         |_| words!("which members are learners"),
-        |_| {
-            words!(
-                "The list does not show learners, so all members are assumed to vote. This always holds for servers older than 3.4. For newer servers, paste the output of `ETCDCTL_API=3 etcdctl member list`."
-            )
-        },
+        |_| words!("The list does not show learners, so all members are assumed to vote."),
     )
 };
 

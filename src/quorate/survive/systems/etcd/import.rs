@@ -2,12 +2,11 @@
 //!
 //! A member that was added and never started has no name yet: that is how `etcdctl` itself tells its status.
 
-use super::facts;
-use crate::scenario::{Found, Refusal, words};
-use crate::survive::input::lists::{List, Lists, below_empty_line, doubt, gap, repeated, replaces};
+use super::{endpoints, facts};
+use crate::scenario::{Refusal, words};
+use crate::survive::input::lists::{List, Lists, below_empty_line, doubt, gap, repeated};
 use crate::survive::input::source::{Line, line_at, lines};
-use crate::survive::input::{Report, hosts, json, names};
-use crate::survive::model::facts::{ONE_ADDRESS, SHARED_ADDRESS};
+use crate::survive::input::{Report, health, hosts, json, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,11 +20,16 @@ struct Row<'a> {
     id: &'a str,
     name: &'a str,
     peer_url: &'a str,
+    /// Its peer and client URLs.
+    urls: Vec<&'a str>,
     /// Nothing before etcd 3.4, and in the format of v2.
     learner: Option<bool>,
     /// Whether the line above is no member, but a comment or the like.
     is_below_text: bool,
 }
+
+/// A member with its peer and client URLs, in that order.
+pub(in crate::survive::systems) type Located = (Member, Vec<String>);
 
 /// Whether a text has a line of a member list.
 pub(super) fn is_list(text: &str) -> bool {
@@ -33,11 +37,28 @@ pub(super) fn is_list(text: &str) -> bool {
     lines(text).any(|line| is_member(line.text)) || has_fields(text)
 }
 
-/// Reads the simple format, `-w table`, `-w fields` or the format of v2.
-pub(super) fn read_lines(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let is_fields = has_fields(text);
-    let lists = if is_fields { fields(text, report)? } else { rows(text, report)? };
-    let rows = lists.last(|row| (row.name, row.peer_url, row.learner == Some(true)), report);
+/// Reads the cluster.
+pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
+    if !is_json(text, &[]) && !has_fields(text) {
+        check_fragments(text)?;
+    }
+    let members = members_with_urls(text, report)?;
+    let voters = members.iter().filter(|(node, _)| !node.learner);
+    hosts::check_voters(voters.filter_map(|(_, urls)| Some(urls.first()?.as_str())), report);
+    members.iter().for_each(|(node, urls)| report.address(&node.name, &urls.join(",")));
+    health::check_fsync(text, "unsafe-no-fsync", "", report);
+    Ok(Cluster::new(System::Etcd, members.into_iter().map(|(node, _)| node).collect()))
+}
+
+/// Reads the last member list, which may be among another system's files. The result is empty if there is no list.
+pub(in crate::survive::systems) fn members_with_urls(
+    text: &str,
+    report: &mut Report,
+) -> Result<Vec<Located>, Refusal> {
+    let objects = json_lists(text, report)?;
+    let rows =
+        rows(text, &objects, report)?.last(|row| (row.name, row.peer_url, row.learner == Some(true)), report);
+    let Some((first, _)) = rows.first() else { return Ok(Vec::new()) };
     let shows_learners = rows.iter().any(|(_, row)| row.learner.is_some());
     for (line, row) in &rows {
         // A line that a terminal has wrapped or cut would turn a learner into a voter.
@@ -45,12 +66,27 @@ pub(super) fn read_lines(text: &str, report: &mut Report) -> Result<Cluster, Ref
             return Err(incomplete(*line));
         }
     }
-    // `-w fields` has an empty line after every member.
-    check_one_cluster(&rows, below_empty_line(text, &rows).filter(|_| !is_fields), report)?;
+    if !objects.contains_key(&first.number) {
+        // `-w fields` has an empty line after every member.
+        check_one_cluster(&rows, below_empty_line(text, &rows).filter(|_| !has_fields(text)), report)?;
+    }
     if !shows_learners {
         report.assume(&facts::NO_LEARNERS, "");
     }
-    Ok(cluster(rows.into_iter().map(|(_, row)| row).collect(), report))
+    let member = |(_, row): &(_, Row<'_>)| Member {
+        started: !row.name.is_empty(),
+        learner: row.learner == Some(true),
+        ..Member::new(if names::public(row.name).is_some() { row.name } else { row.peer_url })
+    };
+    let mut nodes: Vec<Member> = rows.iter().map(member).collect();
+    report.name_nodes(&mut nodes, "etcd");
+    for Member { name, .. } in nodes.iter().filter(|node| !node.started && !node.learner) {
+        report.notes.push(words!("{name} was added and has not started, but counts as a voter.", name));
+    }
+    let urls = rows.iter().map(|(_, row)| row.urls.iter().map(|url| (*url).to_owned()).collect());
+    let mut members: Vec<Located> = nodes.into_iter().zip(urls).collect();
+    endpoints::read(text, &mut members, report)?;
+    Ok(members)
 }
 
 /// Refuses a repeated id, and notes the first of each sign of a second cluster. A server lists its members by id
@@ -83,163 +119,111 @@ fn check_one_cluster(
     Ok(())
 }
 
-/// The offsets of the member lists among the output of several commands in JSON.
-pub(super) fn json_lists(text: &str) -> impl Iterator<Item = usize> {
-    json::starts(text).filter(|at| json::keys(&text[*at..]).iter().any(|key| key == "members"))
-}
-
-/// Reads `-w json`, which leaves out an empty name and a false `isLearner`.
-pub(super) fn read_json(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let starts: Vec<usize> = json_lists(text).collect();
-    let last = starts.last().copied().unwrap_or(0);
-    let list = json::parse(text, last)?;
-    let differs =
-        |at: &&usize| json::parse(text, **at).is_ok_and(|other| other["members"] != list["members"]);
-    if let Some(at) = starts.iter().find(differs) {
-        replaces(line_at(text, last), line_at(text, *at), report);
-    }
-    for start in json::starts(text) {
-        if let Ok((value, end)) = json::parse_as::<Value>(text, start)
-            && (value["members"][0]["peerURLs"].is_array() || value[0]["Endpoint"].is_string())
-        {
+/// The member lists in JSON, by their first lines.
+fn json_lists(text: &str, report: &mut Report) -> Result<BTreeMap<usize, Value>, Refusal> {
+    let (mut lists, has_urls) = (BTreeMap::new(), text.contains("\"peerURLs\""));
+    for start in json::starts(text).filter(|start| has_urls && has_members(&text[*start..])) {
+        let (list, end) = json::parse_as(text, start)?;
+        // Patroni's API lists `members` too.
+        if text[start..end].contains("\"peerURLs\"") {
             report.account_span(text, start..end);
+            lists.insert(line_at(text, start), list);
         }
     }
-    let mut rows = Vec::new();
-    for (index, member) in json::items(&list["members"]).iter().enumerate() {
-        let refuse = |key, expected| json::refuse(format!("members[{index}].{key}"), expected, &member[key]);
-        let peer_url =
-            member["peerURLs"][0].as_str().ok_or_else(|| refuse("peerURLs", words!("a list of URLs")))?;
-        let optional = |key| Some(&member[key]).filter(|value: &&Value| !value.is_null());
-        let name = optional("name")
-            .map_or(Some(""), Value::as_str)
-            .ok_or_else(|| refuse("name", words!("a string")))?;
-        let learner = optional("isLearner").map_or(Some(false), Value::as_bool);
-        learner.ok_or_else(|| refuse("isLearner", words!("true or false")))?;
-        rows.push(Row { name, peer_url, learner, ..Row::default() });
-    }
-    Ok(cluster(rows, report))
+    Ok(lists)
 }
 
-/// Reads a member list among another system's files, with each member's peer and client URLs. The result is empty if
-/// there is no list. Errors do not quote the text.
-pub(in crate::survive::systems) fn members_with_urls(
-    text: &str,
-    report: &mut Report,
-) -> Result<Vec<(Member, Vec<String>)>, Refusal> {
-    let is_row = |line: &str| v3(line).or_else(|| v2(line)).is_some();
-    let (cluster, rows): (_, Vec<String>) =
-        if let Some(start) = json_lists(text).last().filter(|_| is_json(text, &[])) {
-            let list = json::parse(text, start).unwrap_or_default();
-            // The same members may also be listed in a text format.
-            let members = json::items(&list["members"]).iter();
-            let known: BTreeMap<_, _> =
-                members.map(|own| (own["peerURLs"][0].as_str(), own["isLearner"] == true)).collect();
-            let agrees = |row: Row<'_>| {
-                known.get(&Some(row.peer_url)).is_some_and(|is_learner| row.learner != Some(!is_learner))
-            };
-            lines(text)
-                .filter(|line| {
-                    is_header(line.text) || v3(line.text).or_else(|| v2(line.text)).is_some_and(agrees)
-                })
-                .for_each(|line| report.account(line));
-            (read_json(text, report), json::items(&list["members"]).iter().map(Value::to_string).collect())
-        } else if lines(text).any(|line| is_row(line.text)) {
-            let is_own = |text| is_row(text) || begins_list(Line { number: 0, text });
-            let own: Vec<_> = text
-                .lines()
-                .map(|line| {
-                    if is_own(line.trim()) {
-                        line.trim()
-                    } else if line.trim().is_empty() {
-                        line
-                    } else {
-                        ""
-                    }
-                })
-                .collect();
-            (
-                read_lines(&own.join("\n"), report),
-                own.into_iter().filter(|line| is_row(line)).map(str::to_owned).collect(),
-            )
-        } else {
-            return Ok(Vec::new());
-        };
-    // The caller places the members on their hosts.
-    report.assumptions.retain(|id| id != SHARED_ADDRESS.id && id != ONE_ADDRESS.id);
-    let found = Found::Value(words!("an invalid etcd member list"));
-    let nodes = cluster.map_err(|refusal| Refusal { found, ..refusal })?.nodes;
-    let urls = |row: &String| {
-        row.split([',', ' ', '\t', '"', '|']).filter(|word| word.contains("://")).map(str::to_owned).collect()
-    };
-    let last = &rows[rows.len().saturating_sub(nodes.len())..];
-    Ok(nodes.into_iter().zip(last.iter().map(urls)).collect())
+fn has_members(object: &str) -> bool {
+    json::has_any(&json::keys(object), &["members"])
 }
 
-fn cluster(rows: Vec<Row<'_>>, report: &mut Report) -> Cluster {
-    let member = |row: &Row<'_>| {
-        let mut node = Member::new(if names::public(row.name).is_some() { row.name } else { row.peer_url });
-        node.started = !row.name.is_empty();
-        node.learner = row.learner == Some(true);
-        node
-    };
-    hosts::check_voters(rows.iter().filter(|row| row.learner != Some(true)).map(|row| row.peer_url), report);
-    let mut nodes: Vec<Member> = rows.iter().map(member).collect();
-    names::assign(&mut nodes, |index| format!("etcd-{}", index + 1));
-    for node in nodes.iter().filter(|node| !node.started && !node.learner) {
-        report
-            .notes
-            .push(words!("{name} was added and has not started, but counts as a voter.", name = node.name));
-    }
-    Cluster::new(System::Etcd, nodes)
+/// Reads a member of `-w json`, which leaves out an empty name and a false `isLearner`.
+fn json_row(member: &Value) -> Option<Row<'_>> {
+    let optional = |key| Some(&member[key]).filter(|value: &&Value| !value.is_null());
+    let urls = json::items(&member["peerURLs"]).iter().chain(json::items(&member["clientURLs"]));
+    Some(Row {
+        name: optional("name").map_or(Some(""), Value::as_str)?,
+        peer_url: member["peerURLs"][0].as_str()?,
+        urls: urls.filter_map(Value::as_str).collect(),
+        learner: Some(optional("isLearner").map_or(Some(false), Value::as_bool)?),
+        ..Row::default()
+    })
 }
 
 fn incomplete(line: Line<'_>) -> Refusal {
     line.refuse(words!("a complete row of `etcdctl member list`"))
 }
 
-/// The members of a format that has one on each line. Prompts, headers and borders are passed over.
-fn rows<'a>(text: &'a str, report: &mut Report) -> Result<Lists<'a, Row<'a>>, Refusal> {
-    let mut lists = Lists::new();
-    let mut is_below_row = false;
+/// The members in all formats. Prompts, headers and borders are passed over.
+fn rows<'a>(
+    text: &'a str,
+    objects: &'a BTreeMap<usize, Value>,
+    report: &mut Report,
+) -> Result<Lists<'a, Row<'a>>, Refusal> {
+    let (mut lists, has_fields) = (Lists::new(), has_fields(text));
+    let (mut is_below_row, mut is_endpoint) = (false, false);
     for line in lines(text) {
-        if let Some(row) = v3(line.text).or_else(|| v2(line.text)) {
+        let is_below_text = !std::mem::take(&mut is_below_row);
+        lists.close_at_new_file(line, report);
+        if let Some(list) = objects.get(&line.number) {
+            lists.is_open = false;
+            for member in json::items(&list["members"]) {
+                lists.push(line, json_row(member).ok_or_else(|| incomplete(line))?);
+            }
+            lists.is_open = false;
+        } else if let Some(row) = v3(line.text).or_else(|| v2(line.text)) {
+            let urls = line.text.split([',', ' ', '\t', '=', '|']).filter(|word| word.contains("://"));
+            lists.push(line, Row { is_below_text, urls: urls.collect(), ..row });
             report.account(line);
-            lists.close_at_new_file(line, report);
-            lists.push(line, Row { is_below_text: !is_below_row, ..row });
             is_below_row = true;
-            continue;
-        }
-        let has_url = line.text.contains("://");
-        // A member may stand behind a prompt, or the mark of a quotation.
-        let rest = line.text.trim_start_matches(|c| !BARS.contains(&c) && c != ',');
-        if has_url && (cells(rest).iter().any(is_status) || line.text.contains("peerURLs=")) {
-            return Err(incomplete(line));
-        }
-        if !(line.is_prompt() || line.text.contains("etcdctl") || is_about_endpoint(line.text)) {
-            let first = line.text.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
-            let is_piece = first.is_some_and(|word| word.len() >= 12 && is_id(word))
-                || is_below_row && has_url
-                || line.text.contains("started,");
-            if is_piece && !line.text.starts_with('#') {
-                return Err(incomplete(line));
+        } else if let Some((key, value)) = field(line.text).filter(|_| has_fields) {
+            match (key, lists.latest()) {
+                ("ID", _) => lists.push(line, Row { id: value, ..Row::default() }),
+                ("ClusterID", _) => (lists.is_open, is_endpoint) = (false, false),
+                // `endpoint status` has an `"IsLearner"` too.
+                ("DBSize", _) => is_endpoint = true,
+                ("Name", Some(row)) if row.urls.is_empty() => row.name = value,
+                ("PeerURL" | "ClientURL", Some(row)) => {
+                    row.urls.push(value);
+                    row.peer_url = row.urls[0];
+                }
+                ("IsLearner", Some(row)) => row.learner = Some(value.parse().map_err(|_| incomplete(line))?),
+                ("Name" | "PeerURL" | "IsLearner", _) if !is_endpoint => return Err(incomplete(line)),
+                _ => {}
+            }
+        } else if begins_list(line) {
+            lists.is_open = false;
+            if is_header(line.text) || line.text.contains("member list") && !line.text.contains(['&', ';']) {
+                report.account(line);
             }
         }
-        if [" is unhealthy", "Failed to get the status"].iter().any(|words| line.text.contains(words))
-            || matches!(cells(line.text)[..], [_, "false", _, _])
-        {
-            report.assume(&facts::UNHEALTHY, "");
-        }
-        if is_header(line.text)
-            || is_about_endpoint(line.text)
-            || line.text.contains("member list") && !line.text.contains(['&', ';'])
-        {
-            report.account(line);
-        }
-        is_below_row = false;
-        lists.is_open &= !begins_list(line);
     }
     Ok(lists)
+}
+
+/// Rejects a line that is only a part of a row, because its member would be missing.
+fn check_fragments(text: &str) -> Result<(), Refusal> {
+    let mut is_below_row = false;
+    for line in lines(text) {
+        let (is_row, has_url) =
+            (v3(line.text).or_else(|| v2(line.text)).is_some(), line.text.contains("://"));
+        // A member may stand behind a prompt, or the mark of a quotation.
+        let rest = line.text.trim_start_matches(|c| !BARS.contains(&c) && c != ',');
+        let is_hidden = has_url && (cells(rest).iter().any(is_status) || line.text.contains("peerURLs="));
+        let first = line.text.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
+        let is_piece = first.is_some_and(|word| word.len() >= 12 && is_id(word))
+            || is_below_row && has_url
+            || line.text.contains("started,");
+        let is_other = line.is_prompt()
+            || line.text.contains("etcdctl")
+            || line.text.starts_with(['#', '{', '[', '"'])
+            || endpoints::row(line).is_some();
+        if !is_row && (is_hidden || is_piece && !is_other) {
+            return Err(incomplete(line));
+        }
+        is_below_row = is_row;
+    }
+    Ok(())
 }
 
 /// Whether a line is a command, or the header of a table or of Ansible's output. The prompt of root may be a bare `#`, like a comment.
@@ -255,18 +239,8 @@ fn is_status(cell: &&str) -> bool {
     matches!(*cell, "started" | "unstarted")
 }
 
-/// Whether a line is from `endpoint status` or `endpoint health`, or from the log of `etcdctl`. None has a vote in it.
-fn is_about_endpoint(line: &str) -> bool {
-    let is_state = |cell: &str| is_id(cell) || matches!(cell, "true" | "false");
-    ["{\"level\"", "[{\"Endpoint\"", "[{\"endpoint\""].iter().any(|start| line.starts_with(start))
-        || [" is healthy", " is unhealthy", "Failed to get the status"]
-            .iter()
-            .any(|words| line.contains(words))
-        || matches!(cells(line).as_slice(), [endpoint, state, _, _, ..] if endpoint.contains(':') && is_state(state))
-}
-
 /// The cells between the commas of a line, or between the bars of a table.
-fn cells(line: &str) -> Vec<&str> {
+pub(super) fn cells(line: &str) -> Vec<&str> {
     match line.strip_prefix(BARS) {
         Some(inner) => inner.strip_suffix(BARS).unwrap_or(inner).split(BARS).map(str::trim).collect(),
         None => line.split(',').map(str::trim).collect(),
@@ -301,7 +275,7 @@ fn v2(line: &str) -> Option<Row<'_>> {
 }
 
 /// Reads `"Key" : value`.
-fn field(line: &str) -> Option<(&str, &str)> {
+pub(super) fn field(line: &str) -> Option<(&str, &str)> {
     let (key, value) = line.strip_prefix('"')?.split_once(':')?;
     Some((key.trim_end().strip_suffix('"')?, value.trim().trim_matches('"')))
 }
@@ -312,34 +286,8 @@ fn has_fields(text: &str) -> bool {
         .all(|wanted| lines(text).any(|line| field(line.text).is_some_and(|(key, _)| key == *wanted)))
 }
 
-/// The members of `-w fields`, each of which begins with its `"ID"`.
-fn fields<'a>(text: &'a str, report: &mut Report) -> Result<Lists<'a, Row<'a>>, Refusal> {
-    let mut lists: Lists<'a, Row<'a>> = Lists::new();
-    // `endpoint status` has an `"IsLearner"` too.
-    let mut is_endpoint = false;
-    for line in lines(text) {
-        lists.is_open &= !begins_list(line);
-        if field(line.text).is_some_and(|(key, _)| key.starts_with(char::is_uppercase)) {
-            report.account(line);
-        }
-        match (field(line.text), lists.latest()) {
-            (Some(("ID", id)), _) => lists.push(line, Row { id, ..Row::default() }),
-            (Some(("ClusterID", _)), _) => (lists.is_open, is_endpoint) = (false, false),
-            (Some(("DBSize", _)), _) => is_endpoint = true,
-            (Some(("Name", name)), Some(row)) if row.peer_url.is_empty() => row.name = name,
-            (Some(("PeerURL", url)), Some(row)) => row.peer_url = url,
-            (Some(("IsLearner", flag)), Some(row)) => {
-                row.learner = Some(flag.parse().map_err(|_| incomplete(line))?)
-            }
-            (Some(("Name" | "PeerURL" | "IsLearner", _)), _) if !is_endpoint => return Err(incomplete(line)),
-            _ => {}
-        }
-    }
-    Ok(lists)
-}
-
 pub(super) fn is_json(head: &str, _: &[String]) -> bool {
-    head.contains("\"peerURLs\"") && json_lists(head).next().is_some()
+    head.contains("\"peerURLs\"") && json::starts(head).any(|start| has_members(&head[start..]))
 }
 
 #[cfg(test)]

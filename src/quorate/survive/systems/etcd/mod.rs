@@ -2,6 +2,7 @@
 
 crate::model::translations!(crate::survive::systems::etcd);
 
+mod endpoints;
 mod facts;
 mod import;
 
@@ -19,11 +20,13 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         attributes: &[Attribute::Learner],
         facts: facts::ALL,
-        ..Profile::new("etcd", "etcd", Design::Election, new_rule, recovery)
+        health: "etcdctl endpoint health --cluster",
+        guide: "https://etcd.io/docs/v3.6/op-guide/recovery/",
+        ..Profile::new("etcd", "etcd", Design::Election, new_rule)
     },
     formats: &[
-        Format::new(3, Sign::Object { key: "\"peerURLs\"", test: import::is_json }, import::read_json),
-        Format::new(9, Sign::Line(import::is_list), import::read_lines),
+        Format::new(3, Sign::Object { key: "\"peerURLs\"", test: import::is_json }, import::read),
+        Format::new(9, Sign::Line(import::is_list), import::read),
     ],
     changes: &[
         "member add",
@@ -46,17 +49,10 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 }
 
 /// A learner rejects client requests (`isRPCSupportedForLearner`).
-const DIALECT: Dialect =
-    Dialect { learners_serve: false, pre_vote_since: Some("etcd 3.5"), ..Dialect::new(notes) };
+const DIALECT: Dialect = Dialect { learners_serve: false, ..Dialect::new(notes) };
 
 fn notes(_: &Cluster) -> Vec<Words> {
     vec![words!(
         "The results apply to linearizable reads. Any running member still serves serializable reads, which may return stale data."
     )]
-}
-
-fn recovery() -> Words {
-    words!(
-        "If the quorum is permanently lost, create a new cluster by running `etcdutl snapshot restore` with the same snapshot on every member. Writes that are not in the snapshot are lost. etcd strongly discourages `--force-new-cluster`. See https://etcd.io/docs/v3.6/op-guide/recovery/"
-    )
 }

@@ -7,7 +7,7 @@ mod run;
 
 use super::Descriptor;
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::model::profile::{Design, Profile};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Attribute, Cluster};
@@ -18,7 +18,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         attributes: &[Attribute::Votes, Attribute::Arbiter],
         votes_max: Stake::new(255),
         counts: |node| node.started,
-        ..Profile::new("galera", "Galera", Design::Peers, new_rule, recovery)
+        health: "SHOW STATUS LIKE 'wsrep_cluster%'",
+        guide: "https://mariadb.com/docs/galera-cluster/high-availability/resetting-the-quorum-cluster-bootstrap",
+        ..Profile::new("galera", "Galera", Design::Peers, new_rule)
     },
     formats: &[],
     changes: &[],
@@ -28,10 +30,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(rule::Galera::new(cluster)))
-}
-
-fn recovery() -> Words {
-    words!(
-        "If no node is in a primary component, set `pc.bootstrap=YES` on the most advanced node only. Transactions that this node lacks are lost. Bootstrapping both sides of a partition makes their data diverge. See https://mariadb.com/docs/galera-cluster/high-availability/resetting-the-quorum-cluster-bootstrap"
-    )
 }

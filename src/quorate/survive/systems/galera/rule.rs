@@ -111,7 +111,7 @@ impl Rule for Galera {
         let mut notes = vec![
             words!("A non-primary component also rejects reads, unless `wsrep_dirty_reads` is enabled."),
             words!(
-                "After the primary component is lost, either all of its members must return or an operator must bootstrap a new one with `pc.bootstrap`. Returning after a crash requires `pc.recovery`, which is enabled by default. The simulation recovers as soon as a majority returns."
+                "After the primary component is lost, either all of its members must return or an operator must bootstrap a new one. Returning after a crash requires `pc.recovery`, which is enabled by default. The simulation recovers as soon as a majority returns."
             ),
         ];
         if cluster.sites.len() > 2 {

@@ -7,7 +7,7 @@ use crate::scenario::{Found, Refusal, words};
 use crate::survive::input::lists::Lists;
 use crate::survive::input::settings::refuse;
 use crate::survive::input::source::{Line, lines};
-use crate::survive::input::{Report, hosts, json, names};
+use crate::survive::input::{Report, health, hosts, json, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,6 +30,8 @@ const STATUS: [&str; 8] = [
 ];
 /// The lag, in records, above which a voter may be down.
 const LAG_MAX: u64 = 100;
+/// The same for the time since its last fetch. By default, a fetch times out after 2 s.
+const SILENCE_MS_MAX: u64 = 5_000;
 /// The largest node ID that appears in names. Some installers derive larger IDs from addresses.
 pub(in crate::survive) const PUBLIC_ID_MAX: u64 = 9_999;
 
@@ -48,8 +50,8 @@ pub(super) fn is_config(text: &str) -> bool {
 /// Reads the controllers.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     properties::read(text, report);
-    let (ids, mut nodes): (Vec<u64>, Vec<Member>) =
-        voters(text, report)?.into_iter().map(|(id, host)| (id, Member::new(host))).unzip();
+    let voters = voters(text, report)?;
+    let mut nodes: Vec<_> = voters.iter().map(|(_, host)| Member::new(host)).collect();
     if let Some(line) = lines(text).find(|line| nodes.is_empty() && is_config(line.text)) {
         return Err(Refusal {
             found: Found::Value(words!("no list of voters")),
@@ -57,11 +59,27 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         });
     }
     hosts::check_voters(nodes.iter().map(|node| node.name.as_str()), report);
-    let are_small = ids.iter().all(|&id| id <= PUBLIC_ID_MAX);
+    let are_small = voters.iter().all(|(id, _)| *id <= PUBLIC_ID_MAX);
     names::assign(&mut nodes, |index| {
-        format!("controller-{}", if are_small { ids[index] } else { index as u64 + 1 })
+        format!("controller-{}", if are_small { voters[index].0 } else { index as u64 + 1 })
     });
+    for (node, (id, host)) in nodes.iter_mut().zip(&voters).take(System::KRaft.nodes_max()) {
+        let port = text
+            .rsplit_once(&format!("{id}@{host}:"))
+            .and_then(|(_, rest)| rest.split(|c: char| !c.is_ascii_digit()).next());
+        report.address(&node.name, &port.map_or(host.clone(), |port| format!("{host}:{port}")));
+        apply_lag(node, *id, report);
+    }
     Ok(Cluster::new(System::KRaft, nodes))
+}
+
+/// Marks a controller as down if [`voters`] found it far behind, which replaces the assumption that it runs.
+pub(in crate::survive) fn apply_lag(node: &mut Member, id: u64, report: &mut Report) {
+    let assumption = format!("{}:{id}", facts::LAGGING.id);
+    if report.assumptions.contains(&assumption) {
+        report.assumptions.retain(|own| *own != assumption);
+        (node.started, node.down) = (false, true);
+    }
 }
 
 /// Reads the last list of voters. The result is empty if there is none.
@@ -86,15 +104,8 @@ pub(in crate::survive) fn voters(text: &str, report: &mut Report) -> Result<Vec<
             configured(&list)
                 .ok_or_else(|| refuse(line, words!("a list of voters such as `1@host:9093,2@other:9093`")))?
         } else if is_heading(line) {
-            let mut voters = Vec::new();
-            while let Some(row) = rest.next_if(|next| replica(next.text).is_some()) {
-                report.account(row);
-                if let Some((id, lag)) = replica(row.text).filter(|_| !row.text.ends_with("Observer")) {
-                    check_lag(row, Some(id), lag, report);
-                    voters.push((id, String::new()));
-                }
-            }
-            voters
+            let rows = std::iter::from_fn(|| replica(rest.next_if(|next| replica(*next).is_some())?));
+            replication(&rows.collect::<Vec<_>>(), report)?
         } else {
             account_context(line, report);
             continue;
@@ -116,20 +127,36 @@ fn account_context(line: Line<'_>, report: &mut Report) {
     if STATUS.contains(&label) || line.text == "environment:" || is_docker {
         report.account(line);
     }
-    if label == "MaxFollowerLag" {
-        check_lag(line, None, rest, report);
+    let exceeds = |most| rest.trim().parse().is_ok_and(|value: u64| value > most);
+    match label {
+        "MaxFollowerLag" if exceeds(LAG_MAX) => assume_running(line, None, report),
+        "MaxFollowerLagTimeMs" if exceeds(SILENCE_MS_MAX) => assume_running(line, None, report),
+        "LeaderId" if rest.trim() == "-1" => report.assume(&facts::LAGGING, ""),
+        _ => {}
     }
 }
 
-fn check_lag(line: Line<'_>, id: Option<u64>, lag: &str, report: &mut Report) {
-    if lag.trim().parse::<u64>().is_ok_and(|lag| lag > LAG_MAX) {
-        let id = id.filter(|id| *id <= PUBLIC_ID_MAX).map(|id| id.to_string());
-        report.assume(&facts::LAGGING, &id.unwrap_or_default());
-        report.notes.push(words!(
-            "Line {line}: a controller is far behind the leader, so it may be down.",
-            line = line.number
-        ));
+/// The voters of `describe --replication`, which supersedes what earlier output says about their lag.
+fn replication(rows: &[Replica<'_>], report: &mut Report) -> Result<Vec<Voter>, Refusal> {
+    report.assumptions.retain(|id| rows.is_empty() || !id.starts_with(facts::LAGGING.id));
+    rows.iter().for_each(|row| report.account(row.line));
+    let leaders = || rows.iter().filter(|row| row.line.text.ends_with("Leader"));
+    health::check_one_leader(&leaders().map(|row| (row.line.number, row.id)).collect::<Vec<_>>())?;
+    let now = leaders().find_map(|row| row.fetched_ms);
+    let voters = rows.iter().filter(|row| !row.line.text.ends_with("Observer"));
+    for row in voters.clone() {
+        let is_silent = |now| row.fetched_ms.is_none_or(|own| own.abs_diff(now) > SILENCE_MS_MAX);
+        if row.lag > Some(LAG_MAX) || now.is_some_and(is_silent) {
+            assume_running(row.line, Some(row.id), report);
+        }
     }
+    Ok(voters.map(|row| (row.id, String::new())).collect())
+}
+
+fn assume_running(Line { number: line, .. }: Line<'_>, id: Option<u64>, report: &mut Report) {
+    let id = id.filter(|id| *id <= PUBLIC_ID_MAX).map(|id| id.to_string());
+    report.assume(&facts::LAGGING, &id.unwrap_or_default());
+    report.notes.push(words!("Line {line}: a controller is far behind the leader, so it may be down.", line));
 }
 
 fn ids(voters: &[Voter]) -> BTreeSet<u64> {
@@ -176,11 +203,18 @@ fn is_heading(line: Line<'_>) -> bool {
     line.text.starts_with("NodeId") && line.text.contains("LogEndOffset")
 }
 
-/// The ID and the lag in a row of `describe --replication`.
-fn replica(row: &str) -> Option<(u64, &str)> {
-    let cells: Vec<&str> = row.split_whitespace().filter(|cell| !matches!(*cell, "ms" | "ago")).collect();
-    let [id, .., lag, _, _, "Leader" | "Follower" | "Observer"] = cells[..] else { return None };
-    Some((id.parse().ok()?, lag))
+/// A row of `describe --replication`.
+struct Replica<'a> {
+    line: Line<'a>,
+    id: u64,
+    lag: Option<u64>,
+    fetched_ms: Option<u64>,
+}
+
+fn replica(line: Line<'_>) -> Option<Replica<'_>> {
+    let cells: Vec<_> = line.text.split_whitespace().filter(|cell| !matches!(*cell, "ms" | "ago")).collect();
+    let [id, .., lag, fetched, _, "Leader" | "Follower" | "Observer"] = cells[..] else { return None };
+    Some(Replica { line, id: id.parse().ok()?, lag: lag.parse().ok(), fetched_ms: fetched.parse().ok() })
 }
 
 /// Whether a list continues on the next line.

@@ -18,7 +18,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     profile: Profile {
         attributes: &[Attribute::Learner],
         facts: &[facts::LAGGING],
-        ..Profile::new("kraft", "KRaft", Design::Election, new_rule, recovery)
+        health: "kafka-metadata-quorum describe --replication",
+        guide: "https://github.com/apache/kafka/blob/trunk/docs/operations/kraft.md",
+        ..Profile::new("kraft", "KRaft", Design::Election, new_rule)
     },
     formats: &[Format::new(12, Sign::Line(import::is_config), import::read)],
     changes: &["add controller", "remove controller"],
@@ -34,12 +36,6 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 }
 
 const DIALECT: Dialect = Dialect {
-    pre_vote_since: Some("Kafka 4.0"),
-    unstarted: || {
-        words!(
-            "Every controller in `controller.quorum.voters` counts towards the quorum size, even if it has not started. Observers do not count."
-        )
-    },
     data_at_risk: || words!("can lose metadata if disks are replaced"),
     data_caveat: || {
         Some(words!(
@@ -50,13 +46,10 @@ const DIALECT: Dialect = Dialect {
 };
 
 fn notes(_: &Cluster) -> Vec<Words> {
-    vec![words!(
-        "The results apply to Kafka's controllers, not to topic replicas. Without a controller quorum, metadata cannot change and no partition can get a new leader."
-    )]
-}
-
-fn recovery() -> Words {
-    words!(
-        "Bring back a majority of the controllers with their metadata logs intact. If a majority starts with empty log directories, it can elect a leader that lacks committed metadata. See https://github.com/apache/kafka/blob/trunk/docs/operations/kraft.md"
-    )
+    vec![
+        words!("Pre-vote is the default since Kafka 4.0."),
+        words!(
+            "The results apply to Kafka's controllers, not to topic replicas. Without a controller quorum, metadata cannot change and no partition can get a new leader."
+        ),
+    ]
 }

@@ -1,13 +1,12 @@
 //! The output of MongoDB's `rs.conf()`: from `mongosh`, from the legacy shell, or as Extended JSON. The argument of
 //! `rs.initiate` is read too, with the members that are added and removed after it.
 
-use super::facts;
-use super::shell;
+use super::{facts, shell, status};
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::json;
 use crate::survive::input::lists::replaces;
 use crate::survive::input::source::{Line, in_place, line_at, lines, refuse_line, whole};
-use crate::survive::input::{Report, hosts, names};
+use crate::survive::input::{Report, health, hosts, names};
 use crate::survive::model::facts::UNUSED;
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Value, json};
@@ -24,6 +23,10 @@ const FIELDS: [&str; 12] = [
     "votes", "horizons", "newlyAdded",
 ];
 
+/// The settings with which a majority write does not wait for the journal.
+const UNSYNCED: [(&str, &str); 3] =
+    [("writeConcernMajorityJournalDefault", "false"), ("nojournal", ""), ("storageEngine", "inmemory")];
+
 /// The most other fields of a member. Each gets a note, for whose line the text is searched.
 const UNKNOWN_MAX: usize = 20;
 
@@ -38,19 +41,17 @@ pub(super) fn is_config(text: &str) -> bool {
 
 /// Reads the replica set.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let (session, configs) = (text, configs(text, report));
+    let (session, (statuses, configs)) = (text, objects(text, report));
+    if configs.is_empty() && !statuses.is_empty() {
+        let found = words!("the output of `rs.status()`, which does not show votes");
+        return Err(whole(words!("the output of `rs.conf()`, with or without `rs.status()`"), found));
+    }
     let read = |range: &Range<usize>| shell::to_json(&session[range.clone()]).0;
     let last = configs.last().cloned().unwrap_or(session.find('{').unwrap_or(0)..session.len());
     let text = in_place(session, last.start, &read(&last));
     let value = json::parse(&text, 0)?;
     let config = value.get("config").unwrap_or(&value);
     let members = json::items(config.get("members").unwrap_or(config));
-    if members.iter().any(|member| member.get("stateStr").is_some()) {
-        return Err(whole(
-            words!("the output of `rs.conf()`"),
-            words!("the output of `rs.status()`, which does not show votes"),
-        ));
-    }
     let most = System::MongoDb.nodes_max();
     if !(1..=most).contains(&members.len()) {
         return Err(json::refuse(
@@ -71,7 +72,14 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     change(&mut set, session, last.end, report)?;
     let (mut nodes, members): (Vec<Member>, Vec<Value>) = set.into_iter().unzip();
     hosts::check_voters(nodes.iter().filter(|node| !node.learner).map(|node| node.name.as_str()), report);
-    names::assign(&mut nodes, |index| format!("mongo-{}", index + 1));
+    report.name_nodes(&mut nodes, "mongo");
+    for (node, member) in nodes.iter().zip(&members) {
+        report.address(&node.name, member["host"].as_str().unwrap_or_default());
+    }
+    status::read(session, &statuses, &mut nodes, &members, report)?;
+    for (name, value) in UNSYNCED {
+        health::check_fsync(session, name, value, report);
+    }
     let settings = &config["settings"];
     let default_w = &settings["getLastErrorDefaults"]["w"];
     for (key, is_set) in [
@@ -95,32 +103,36 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     Ok(cluster)
 }
 
-/// Where a session has the configurations of a set, among other objects; failing those, its `rs.status()`.
-fn configs(text: &str, report: &mut Report) -> Vec<Range<usize>> {
+/// Where a session has the output of `rs.status()`, and where it has configurations.
+fn objects(text: &str, report: &mut Report) -> (Vec<Range<usize>>, Vec<Range<usize>>) {
+    let is_status = |value: &str| places(value, "stateStr").next().is_some();
     let (mut found, mut end) = (Vec::new(), 0);
     while let Some(start) = text[end..].find(['{', '[']).map(|at| end + at) {
         // The brackets of a prompt open no list.
         let is_list = text[start..].strip_prefix('[').map(|rest| rest.trim_start().starts_with('{'));
         end = start + if is_list == Some(false) { 1 } else { shell::to_json(&text[start..]).1 };
         let value = &text[start..end];
-        if is_config(value) && (is_list.is_some() || places(value, "members").next().is_some()) {
+        if is_status(value)
+            || is_config(value) && (is_list.is_some() || places(value, "members").next().is_some())
+        {
             found.push(start..end);
             report.account_span(text, start..end);
         } else if is_success(value) {
             report.account_span(text, start..end);
         }
     }
-    let is_status = |range: &Range<usize>| places(&text[range.clone()], "stateStr").next().is_some();
-    if !found.iter().all(is_status) {
-        found.retain(|range| !is_status(range));
-    }
-    found
+    found.into_iter().partition(|range| is_status(&text[range.clone()]))
 }
 
-/// Whether a value is a reply that only confirms a command.
+/// Whether a value is a successful reply that shows neither a setting nor a problem.
 fn is_success(value: &str) -> bool {
-    !value.contains("defaultWriteConcern")
-        && json::parse(&shell::to_json(value).0, 0).is_ok_and(|reply| number(&reply["ok"]) == Some(1.0))
+    let Ok(reply) = json::parse(&shell::to_json(value).0, 0) else { return false };
+    // The reply to `hello`.
+    let is_healthy =
+        reply["primary"].is_string() && (reply["secondary"] == true || reply["me"] == reply["primary"]);
+    number(&reply["ok"]) == Some(1.0)
+        && (reply["setName"].is_null() || is_healthy)
+        && ["defaultWriteConcern", "members"].iter().all(|key| reply[key].is_null())
 }
 
 /// Follows the calls of `rs.add`, `rs.addArb` and `rs.remove` after the offset `from`. Other changes are noted.
@@ -172,7 +184,7 @@ fn call(
         member = json!({ "host": member });
     }
     let Some(host) = member["host"].as_str() else { return Ok(false) };
-    let plain = |host: &str| host.trim_end_matches(":27017").to_owned();
+
     match (name, set.iter().position(|(node, _)| plain(&node.name) == plain(host))) {
         ("remove", Some(index)) => drop(set.remove(index)),
         ("add" | "addArb", None) => {
@@ -190,6 +202,11 @@ fn call(
     }
     report.account_span(text, at..at + length);
     Ok(true)
+}
+
+/// A host without the default port.
+pub(super) fn plain(host: &str) -> String {
+    host.trim_end_matches(":27017").to_lowercase()
 }
 
 /// A member in the list, with the text from which its lines are found.
@@ -268,7 +285,7 @@ impl Listed<'_> {
 }
 
 /// The offsets at which `key` stands as a key, quoted or not.
-fn places<'a>(text: &'a str, key: &'a str) -> impl Iterator<Item = usize> {
+pub(super) fn places<'a>(text: &'a str, key: &'a str) -> impl Iterator<Item = usize> {
     text.match_indices(key).map(|(at, _)| at).filter(move |&at| {
         let after = text[at + key.len()..].trim_start_matches(['"', '\'', '”', '’', ' ', '\t']);
         after.starts_with(':') && !text[..at].ends_with(char::is_alphanumeric)
@@ -276,7 +293,7 @@ fn places<'a>(text: &'a str, key: &'a str) -> impl Iterator<Item = usize> {
 }
 
 /// Reads `1`, `Long('1')` or `{"$numberInt": "1"}`.
-fn number(value: &Value) -> Option<f64> {
+pub(super) fn number(value: &Value) -> Option<f64> {
     let wrapped =
         value.as_object().and_then(|object| object.iter().find(|(key, _)| key.starts_with("$number")));
     let value = wrapped.map_or(value, |(_, inner)| inner);
@@ -302,7 +319,7 @@ fn place(cluster: &mut Cluster, members: &[Value], report: &mut Report) {
         }
         if !seen.contains(&site) {
             seen.push(site);
-            let name = names::public(site).unwrap_or_else(|| format!("site-{}", seen.len()));
+            let name = names::public(site).unwrap_or_else(|| report.invent(&format!("site-{}", seen.len())));
             cluster.sites.push(names::unique(&name, &mut taken));
         }
         node.site = seen.iter().position(|known| *known == site);

@@ -7,9 +7,10 @@ mod import;
 mod rule;
 mod run;
 mod shell;
+mod status;
 
 use super::Descriptor;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Design, Profile};
@@ -24,9 +25,11 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         nodes_max: 50,
         voters_max: Some(rule::VOTERS_MAX),
         // Since 5.0, a member with data is `newlyAdded`, and has no vote, until it has become a secondary.
-        counts: |node| node.started || node.arbiter,
+        counts: |node| node.started || node.down || node.arbiter,
         facts: facts::ALL,
-        ..Profile::new("mongodb", "MongoDB", Design::Election, new_rule, recovery)
+        health: "rs.status()",
+        guide: "https://www.mongodb.com/docs/manual/tutorial/reconfigure-replica-set-with-unavailable-members/",
+        ..Profile::new("mongodb", "MongoDB", Design::Election, new_rule)
     },
     formats: &[Format::new(4, Sign::Object { key: "arbiterOnly", test: import::is_object }, import::read)],
     changes: &["defaultwriteconcern", "replsetreconfig"],
@@ -39,10 +42,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(rule::MongoDb::new(cluster)?))
-}
-
-fn recovery() -> Words {
-    words!(
-        "As a last resort, back up a surviving member and run `rs.reconfig` on it with `force: true`, listing only the surviving members. This can roll back writes, even those with w: majority. See https://www.mongodb.com/docs/manual/tutorial/reconfigure-replica-set-with-unavailable-members/"
-    )
 }

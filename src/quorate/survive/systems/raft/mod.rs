@@ -21,11 +21,7 @@ use crate::survive::simulation::{Model, stakes, voting};
 pub(super) struct Dialect {
     /// Whether a learner accepts client requests.
     pub learners_serve: bool,
-    /// The version since which pre-vote is the default.
-    pub pre_vote_since: Option<&'static str>,
     pub notes: fn(&Cluster) -> Vec<Words>,
-    /// The note about a voter that has not started.
-    pub unstarted: fn() -> Words,
     /// As [`Rule::data_at_risk`].
     pub data_at_risk: fn() -> Words,
     /// As [`Rule::data_caveat`].
@@ -34,18 +30,7 @@ pub(super) struct Dialect {
 
 impl Dialect {
     pub const fn new(notes: fn(&Cluster) -> Vec<Words>) -> Self {
-        Self {
-            learners_serve: true,
-            pre_vote_since: None,
-            notes,
-            unstarted: || {
-                words!(
-                    "A voter counts towards the quorum size as soon as it is added, even if it has not started. Learners do not count."
-                )
-            },
-            data_at_risk: loses_if_forced,
-            data_caveat: || None,
-        }
+        Self { learners_serve: true, notes, data_at_risk: loses_if_forced, data_caveat: || None }
     }
 }
 
@@ -134,18 +119,12 @@ impl Rule for Raft {
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
         let mut notes = (self.dialect.notes)(cluster);
         if cluster.nodes.iter().any(|node| !node.started && !node.learner && self.system.counts(node)) {
-            notes.push((self.dialect.unstarted)());
+            notes.push(words!("A voter counts towards the quorum size even if it is not running."));
         }
         if cluster.sites.len() > 2 {
-            notes.push(match self.dialect.pre_vote_since {
-                Some(version) => words!(
-                    "The results for link failures assume pre-vote, which is the default since {version}. Without pre-vote, a node that is cut off from the leader can force elections.",
-                    version
-                ),
-                None => words!(
-                    "The results for link failures assume pre-vote, which older versions lack. Without pre-vote, a node that is cut off from the leader can force elections."
-                ),
-            });
+            notes.push(words!(
+                "The results for link failures assume pre-vote, which older versions lack or disable. Without pre-vote, a node that is cut off from the leader can force elections."
+            ));
         }
         notes
     }

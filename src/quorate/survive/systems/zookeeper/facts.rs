@@ -1,7 +1,7 @@
 //! What the ZooKeeper importer may have to assume.
 
 use crate::scenario::words;
-use crate::survive::model::facts::{Fact, Scope};
+use crate::survive::model::facts::{Fact, UNUSED};
 
 pub(super) const ALL: &[Fact] = &[STANDALONE, DYNAMIC_CONFIG, READ_ONLY_MODE];
 
@@ -10,25 +10,16 @@ pub(super) const STANDALONE: Fact = Fact {
     ..Fact::new(
         "standalone",
         |_| words!("the server list"),
-        |_| {
-            words!(
-                "The input has no `server.N` lines, so a standalone server is assumed. For an ensemble, add those lines."
-            )
-        },
+        |_| words!("The input has no `server.N` lines, so a standalone server is assumed."),
     )
 };
 
 pub(super) const DYNAMIC_CONFIG: Fact = Fact {
-    scope: Scope::Everything,
-    ..Fact::new(
-        "dynamic-config",
-        |_| words!("the dynamic configuration"),
-        |_| {
-            words!(
-                "The listed servers are assumed to match those in `dynamicConfigFile`. To confirm this, paste the output of `zkCli.sh config`."
-            )
-        },
-    )
+    id: "dynamic-config",
+    name: |_| words!("the dynamic configuration"),
+    assumption: |_| words!("The listed servers are assumed to match those in `dynamicConfigFile`."),
+    command: "zkCli.sh config",
+    ..UNUSED
 };
 
 pub(super) const READ_ONLY_MODE: Fact = Fact::new(

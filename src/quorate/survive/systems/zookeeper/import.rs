@@ -6,7 +6,7 @@ use super::facts;
 use crate::scenario::{Refusal, words};
 use crate::survive::input::lists::Lists;
 use crate::survive::input::source::{Line, lines, quoted};
-use crate::survive::input::{Report, hosts, names};
+use crate::survive::input::{Report, health, hosts, names};
 use crate::survive::model::facts::{LAST_LIST, UNUSED};
 use crate::survive::model::{Cluster, Member, System};
 use std::collections::{BTreeMap, BTreeSet};
@@ -116,15 +116,22 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         )));
     }
     let (ids, mut nodes): (Vec<u64>, Vec<Member>) = nodes.into_iter().unzip();
-    hosts::check_voters(
-        nodes.iter().filter(|node| !node.learner).map(|node| node.name.trim_start_matches('[')),
-        report,
-    );
+    let voters = || nodes.iter().filter(|node| !node.learner).map(|node| node.name.trim_start_matches('['));
+    hosts::check_voters(voters(), report);
+    super::status::check(text, voters().count(), report)?;
+    let addresses: Vec<_> = nodes.iter().map(|node| node.name.clone()).collect();
     // Some installers make a server's id from its address.
     let are_small = ids.iter().all(|&id| id <= 255);
     names::assign(&mut nodes, |index| {
         format!("server.{}", if are_small { ids[index] } else { index as u64 + 1 })
     });
+    for ((node, host), server) in nodes.iter().zip(addresses).zip(servers.values()) {
+        let bracket = if host.starts_with('[') { "]" } else { "" };
+        let parts = server.value.trim_start_matches(&host).split([':', ';']);
+        for port in parts.filter(|part| part.parse::<u16>().is_ok()) {
+            report.address(&node.name, &format!("{host}{bracket}:{port}"));
+        }
+    }
     Ok(Cluster::new(System::ZooKeeper, nodes))
 }
 
@@ -251,11 +258,15 @@ fn numbered<'a>(
 }
 
 fn properties<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
+    health::check_fsync(text, "forceSync", "no", report);
     let is_continued = |text: &str| (text.len() - text.trim_end_matches('\\').len()) % 2 == 1;
     let (mut lines, mut properties) = (lines(text).peekable(), Vec::new());
     while let Some(line) = lines.next() {
         if is_comment(line.text) || is_client_log(line.text) {
-            report.account(line);
+            // A `#` may be the prompt of root, which common code examines.
+            if !line.text.starts_with('#') {
+                report.account(line);
+            }
             continue;
         }
         let (mut joined, mut last) = (line.text.to_owned(), line);

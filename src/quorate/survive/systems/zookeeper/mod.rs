@@ -6,10 +6,11 @@ mod facts;
 pub(super) mod import;
 mod rule;
 mod run;
+mod status;
 
 use super::Descriptor;
 use crate::quorum::Stake;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::profile::{Design, Profile};
 use crate::survive::model::rule::Rule;
@@ -21,7 +22,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         attributes: &[Attribute::Votes, Attribute::Learner, Attribute::Group],
         votes_max: Stake::MAX,
         facts: facts::ALL,
-        ..Profile::new("zookeeper", "ZooKeeper", Design::Election, new_rule, recovery)
+        health: "echo mntr | nc LEADER 2181",
+        guide: "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html",
+        ..Profile::new("zookeeper", "ZooKeeper", Design::Election, new_rule)
     },
     formats: &[Format::new(13, Sign::Line(import::is_config), import::read)],
     changes: &[],
@@ -31,10 +34,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(rule::ZooKeeper::new(cluster)?))
-}
-
-fn recovery() -> Words {
-    words!(
-        "If the quorum is permanently lost, keep a copy of the remaining data directories and start a new ensemble, because the `restore` admin command needs a working quorum. Block client traffic, then restore the same snapshot on every server. Writes that are not in the snapshot are lost. See https://zookeeper.apache.org/doc/current/zookeeperSnapshotAndRestore.html"
-    )
 }

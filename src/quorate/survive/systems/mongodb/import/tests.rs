@@ -56,7 +56,7 @@ fn a_misspelt_field_is_noted() {
     assert!(notes("{members: [{host: 'a'},\n{host: 'b', vote: 0}]}").starts_with("Line 2: this looks like"));
     assert_eq!(
         notes("{members: [{host: 'b', _comment: 'x',\nvote: 0}]}"),
-        "Line 1 to line 2: this looks like configuration or a member list, but it was not used."
+        "Line 1 to line 2: this looks like a setting, a member or an error, but it was not used."
     );
     let fields = (0..=super::UNKNOWN_MAX).map(|key| format!(", k{key}: 0")).collect::<Vec<_>>().concat();
     assert_eq!(refusal(&format!("{{members: [\n{{host: 'a'{fields}}}]}}")).path, "line 2");

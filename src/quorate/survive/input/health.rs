@@ -1,0 +1,52 @@
+//! Input which shows that a cluster is weaker than its member list suggests.
+
+use super::Report;
+use super::source::{lines, refuse_line};
+use crate::scenario::{Refusal, words};
+use crate::survive::model::Member;
+use crate::survive::model::facts::UNSYNCED;
+
+/// Records that a line shows a node, which has its final name, to be down or stale.
+pub(in crate::survive) fn mark_down(node: &mut Member, line: usize, report: &mut Report) {
+    if node.started {
+        (node.started, node.down) = (false, true);
+        let name = &node.name;
+        report.notes.push(words!(
+            "Line {line}: {name} is not shown as healthy, so it counts as down.",
+            line,
+            name
+        ));
+    }
+}
+
+/// The error for a problem that [`mark_down`] cannot express.
+pub(in crate::survive) fn degraded(line: usize) -> Refusal {
+    let expected =
+        words!("from a healthy cluster (otherwise, paste only the configuration and test that failure)");
+    refuse_line(line, expected, words!("a sign that a member has already failed"))
+}
+
+/// Rejects different leaders. Each comes with the number of its line.
+pub(in crate::survive) fn check_one_leader<T: PartialEq>(leaders: &[(usize, T)]) -> Result<(), Refusal> {
+    let Some((line, _)) = leaders.iter().find(|(_, own)| *own != leaders[0].1) else { return Ok(()) };
+    let expected = words!("from a cluster with one leader (paste one status at a time)");
+    Err(refuse_line(*line, expected, words!("a second leader")))
+}
+
+/// Records a setting that turns off fsync, whether it is in a file, a flag or an environment variable. The `value`
+/// is empty for a switch.
+pub(in crate::survive) fn check_fsync(text: &str, name: &str, value: &str, report: &mut Report) {
+    let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    let key = letters(name);
+    for line in lines(text).filter(|line| !line.text.starts_with(['#', '!'])) {
+        let all = letters(line.text);
+        let Some((_, rest)) = all.rsplit_once(&key) else { continue };
+        if rest.strip_prefix(value).is_some_and(|rest| !rest.starts_with("false")) {
+            report.assume(&UNSYNCED, name);
+        }
+        // A longer line may have other settings.
+        if line.text.split_whitespace().count() <= 2 && line.text.matches("--").count() <= 1 {
+            report.account(line);
+        }
+    }
+}

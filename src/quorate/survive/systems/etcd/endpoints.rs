@@ -1,0 +1,127 @@
+//! The output of `etcdctl endpoint health` and `endpoint status`, in each of their formats.
+
+use super::facts::UNHEALTHY;
+use super::import::{Located, cells, field};
+use crate::scenario::Refusal;
+use crate::survive::input::health::{check_one_leader, degraded, mark_down};
+use crate::survive::input::source::{Line, lines};
+use crate::survive::input::{Report, json};
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// The lag, in log entries, above which a member is stale. Members are asked in turn, so some lag is normal.
+const LAG_MAX: u64 = 1_000;
+
+const FAILURES: [&str; 4] = [" is unhealthy", " is unreachable", "Failed to get the status", "no leader"];
+
+/// The result for one endpoint.
+#[derive(Default)]
+pub(super) struct Check<'a> {
+    line: usize,
+    endpoint: &'a str,
+    has_failed: bool,
+    leader: Option<u64>,
+    index: Option<u64>,
+}
+
+/// Marks the members that are down or stale.
+pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> Result<(), Refusal> {
+    let (mut checks, mut has_error) = (objects(text, report), false);
+    for line in lines(text) {
+        // An alarm stops writes in the whole cluster.
+        if ["NOSPACE", "CORRUPT"].iter().any(|alarm| line.text.contains(alarm)) {
+            return Err(degraded(line.number));
+        } else if line.text.starts_with("{\"level\"") || line.text == "Error: unhealthy cluster" {
+            has_error |= line.text.to_lowercase().contains("error");
+            report.account(line);
+        } else if let Some(check) = row(line) {
+            checks.push(check);
+            report.account(line);
+        }
+    }
+    check_one_leader(&checks.iter().filter_map(|own| Some((own.line, own.leader?))).collect::<Vec<_>>())?;
+    let newest = checks.iter().filter_map(|own| own.index).max().unwrap_or(0);
+    let is_down =
+        |own: &&Check<'_>| own.has_failed || own.index.is_some_and(|index| newest - index > LAG_MAX);
+    for check in checks.iter().filter(is_down) {
+        let is_own = |url: &String| address(url) == address(check.endpoint);
+        let mut owners = members.iter_mut().filter(|(_, urls)| urls.iter().any(is_own));
+        let (Some((node, _)), None) = (owners.next(), owners.next()) else {
+            return Err(degraded(check.line));
+        };
+        // A learner fails the health check even while it runs.
+        if !node.learner || !text.contains("not supported for learner") {
+            mark_down(node, check.line, report);
+        }
+        has_error = false;
+    }
+    // Failures go to standard error, so saved output simply lacks those members. By default, only one is asked.
+    let asked: BTreeSet<_> = checks.iter().map(|own| address(own.endpoint)).collect();
+    if asked.len() > usize::from(!text.contains("--cluster")) {
+        let is_asked = |(_, urls): &Located| urls.iter().any(|url| asked.contains(address(url)));
+        let are_known = members.iter().filter(|own| is_asked(own)).count() == asked.len();
+        has_error |= !are_known && asked.len() < members.len();
+        for (node, _) in members.iter_mut().filter(|own| are_known && !is_asked(own) && !own.0.learner) {
+            mark_down(node, checks[0].line, report);
+        }
+    }
+    if has_error {
+        report.assume(&UNHEALTHY, "");
+    }
+    Ok(())
+}
+
+fn address(url: &str) -> &str {
+    url.rsplit("://").next().unwrap_or(url).trim_end_matches(['/', ']'])
+}
+
+/// Reads a line of the simple format or of a table.
+pub(super) fn row(Line { number: line, text }: Line<'_>) -> Option<Check<'_>> {
+    let has_port =
+        |word: &&str| address(word).rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
+    let endpoint = text.split([' ', '\t', ',', '|']).find(has_port)?;
+    let has_failed = FAILURES.iter().any(|failure| text.contains(failure));
+    let check = Check { line, endpoint, has_failed, ..Check::default() };
+    match &cells(text)[..] {
+        [_, health @ ("true" | "false"), _, ..] => Some(Check { has_failed: *health == "false", ..check }),
+        [first, id, _, rest @ ..] if *first == endpoint => {
+            // The columns vary, but `IS LEADER` is the first flag, and the next numbers are the term and the index.
+            let (id, mut rest) = (u64::from_str_radix(id, 16).ok()?, rest.iter());
+            let leader = rest.find_map(|cell| cell.parse::<bool>().ok())?.then_some(id);
+            Some(Check { leader, index: rest.filter_map(|cell| cell.parse().ok()).nth(1), ..check })
+        }
+        _ => (has_failed || text.contains(" is healthy")).then_some(check),
+    }
+}
+
+/// Reads `-w json` and `-w fields`.
+fn objects<'a>(text: &'a str, report: &mut Report) -> Vec<Check<'a>> {
+    for start in json::starts(text) {
+        if let Ok((list, end)) = json::parse_as::<Value>(text, start)
+            && (list[0]["Endpoint"].is_string() || list[0]["endpoint"].is_string())
+        {
+            report.account_span(text, start..end);
+        }
+    }
+    let (mut all, mut own) = (Vec::new(), Check::default());
+    for line in lines(text) {
+        if field(line.text).is_some_and(|(key, _)| key.starts_with(char::is_uppercase)) {
+            report.account(line);
+        }
+        for (key, value) in line.text.split([',', '{', '}']).filter_map(|part| field(part.trim())) {
+            let key = key.to_lowercase();
+            if key == "clusterid" || key == "endpoint" && !own.endpoint.is_empty() {
+                all.push(std::mem::take(&mut own));
+            }
+            match key.as_str() {
+                "endpoint" => (own.line, own.endpoint) = (line.number, value),
+                "health" => own.has_failed |= value == "false",
+                "errors" => own.has_failed |= value != "[]",
+                "leader" => own.leader = value.parse().ok().filter(|id| *id != 0),
+                "raftindex" => own.index = value.parse().ok(),
+                _ => {}
+            }
+        }
+    }
+    all.into_iter().chain([own]).filter(|own| !own.endpoint.is_empty()).collect()
+}

@@ -1,0 +1,40 @@
+//! The output of `mntr`, `srvr` and `zkServer.sh status`. It names no servers, so a degraded ensemble is rejected.
+
+use crate::scenario::Refusal;
+use crate::survive::input::Report;
+use crate::survive::input::health::{check_one_leader, degraded};
+use crate::survive::input::source::lines;
+
+const FAILURES: [&str; 4] =
+    ["not currently serving", "Error contacting service", "Connection refused", "Cannot open channel"];
+
+/// The starts of the other lines.
+#[rustfmt::skip]
+const STARTS: [&str; 14] = [
+    "zk_", "Mode:", "ZooKeeper JMX", "Using config:", "Client port found:", "Zookeeper version:", "Latency min",
+    "Received:", "Sent:", "Connections:", "Outstanding:", "Zxid:", "Node count:", "Proposal sizes",
+];
+
+pub(super) fn check(text: &str, voters: usize, report: &mut Report) -> Result<(), Refusal> {
+    // Two different commands may show the same leader.
+    let mut leaders = [Vec::new(), Vec::new()];
+    for line in lines(text).filter(|line| !line.text.starts_with('#')) {
+        let is_degraded = match line.text.split_whitespace().collect::<Vec<_>>()[..] {
+            [.., key @ ("Mode:" | "zk_server_state"), mode] => {
+                leaders[usize::from(key == "Mode:")]
+                    .extend((mode == "leader").then_some((line.number, line.number)));
+                voters > 1 && !matches!(mode, "leader" | "follower" | "observer")
+            }
+            ["zk_synced_followers" | "zk_followers", count] => {
+                count.parse().is_ok_and(|count: f64| count + 1.0 < voters as f64)
+            }
+            _ => FAILURES.iter().any(|failure| line.text.contains(failure)),
+        };
+        if is_degraded {
+            return Err(degraded(line.number));
+        } else if STARTS.iter().any(|start| line.text.starts_with(start)) {
+            report.account(line);
+        }
+    }
+    leaders.iter().try_for_each(|own| check_one_leader(own))
+}
