@@ -242,7 +242,7 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             crash(json!({ "from": "soon" })),
-            "`faults[1].from` must be a time from 0 to 600000 ms, but got \"soon\".",
+            "`faults[1].from` must be a number of ms without quotes, or a time with units (ms, s, m, h) such as \"1m30s\", but got \"soon\".",
         ),
         (
             crash(json!({ "loss": 0.5 })),

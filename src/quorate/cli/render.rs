@@ -1,6 +1,6 @@
 //! `quorate render`: a run as an image.
 
-use super::{Failure, output, source, span};
+use super::{Failure, output, source, span, time};
 use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL, story};
 use crate::draw::{Excerpt, Picture, Show, Theme};
 use crate::figure::Figure;
@@ -20,14 +20,14 @@ pub(crate) struct Render {
     scenario: String,
     /// Draw the run at this time, in ms. Defaults to the time in the link, if any. Otherwise a representative
     /// time is chosen, such as the story's `poster` step, the scenario's `start` time or the first violation.
-    #[arg(long, value_name = "MS", allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
     at: Option<f64>,
     /// Draw an animation that starts at this time, in ms. Viewers who prefer reduced motion see a still image
     /// instead, taken at --at or at the start.
-    #[arg(long, value_name = "MS", requires = "to")]
+    #[arg(long, value_name = "MS", value_parser = time::ms, requires = "to")]
     from: Option<f64>,
     /// End the animation at this time, in ms.
-    #[arg(long, value_name = "MS", requires = "from")]
+    #[arg(long, value_name = "MS", value_parser = time::ms, requires = "from")]
     to: Option<f64>,
     /// Draw the scenario's story as a looping animation that shows each sentence long enough to read it.
     /// Viewers who prefer reduced motion see a single step instead.
@@ -53,7 +53,7 @@ pub(crate) struct Render {
     view: Option<Sight>,
     /// Begin the sequence diagram at this time, in ms. By default it shows the exchange that leads to --at.
     /// Implies --view sequence.
-    #[arg(long, value_name = "MS", allow_negative_numbers = true, conflicts_with = "from")]
+    #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true, conflicts_with = "from")]
     since: Option<f64>,
     /// Leave these kinds of message out of the sequence diagram, such as `PreVote,Commit`. Their replies are
     /// left out too. Implies --view sequence.

@@ -97,12 +97,21 @@ fn times_can_have_units() {
         read("postgresql-patroni", fields)
     };
     let plain = with([120_000, 30_000, 1_100, 5].map(Value::from));
-    for times in [["2m", "30s", "1.1s", "5ms"], ["2min", "0.5 m", "1100 ms", "0.005s"]] {
+    for times in [
+        ["2m", "30s", "1.1s", "5ms"],
+        ["2min", "0.5 m", "1100 ms", "0.005s"],
+        ["1m60s", "0h0m30s", "1s 100ms", "0min5ms"],
+    ] {
         assert_eq!(with(times.map(Value::from)), plain);
     }
-    for wrong in ["30", "s", "-1s", "1.s", ".5s", "1e1s", "1m30s", "30S", "30秒", "1h"] {
+    for wrong in ["30", "s", "-1s", "1.s", ".5s", "1e1s", "", "1m30", "1m-3s", "30S", "30秒", "1h"] {
         let refusal = from_json(&document("kafka", json!({"duration": wrong}))).expect_err(wrong);
-        assert!(refusal.to_string().contains("`duration` must be a time from 10 to 600000 ms"), "{refusal}");
+        let expected = if wrong == "1h" {
+            "must be a time from 10 to 600000 ms"
+        } else {
+            "a time with units (ms, s, m, h)"
+        };
+        assert!(refusal.to_string().contains(expected), "{refusal}");
     }
     let axis = |text| quorate::sweep::Axis::parse(text).expect("an axis");
     assert_eq!(axis("duration=500ms..2s/4"), axis("duration=500..2000/4"));

@@ -24,7 +24,7 @@ mod workload;
 
 use super::interrupt::Interrupt;
 use super::readable::Output;
-use super::{BAD_OUTPUT, Failure, complain};
+use super::{BAD_OUTPUT, Failure, complain, time};
 use crate::model::{Lang, NODES_MAX, said};
 use clap::{Args, ValueEnum, value_parser};
 use conditions::{Concurrency, Conditions};
@@ -75,7 +75,7 @@ pub(super) struct Options {
     nemesis: Option<Nemesis>,
     /// The mean duration of a partition, and the mean time between partitions, in seconds. The default is 10
     /// seconds or a fifth of the run, whichever is shorter.
-    #[arg(long, value_name = "SECONDS", allow_negative_numbers = true)]
+    #[arg(long, value_name = "SECONDS", value_parser = time::seconds, allow_negative_numbers = true)]
     nemesis_interval: Option<f64>,
     /// Accepted for compatibility with Maelstrom command lines. Only lin-kv is supported.
     #[arg(short, long, hide = true, default_value = "lin-kv")]
@@ -89,17 +89,17 @@ pub(super) struct Options {
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     rate: Option<f64>,
     /// Like --until, but in seconds.
-    #[arg(long, value_name = "SECONDS", conflicts_with = "until", allow_negative_numbers = true)]
+    #[arg(long, value_name = "SECONDS", value_parser = time::seconds, conflicts_with = "until", allow_negative_numbers = true)]
     time_limit: Option<f64>,
     /// End the run at this time, in ms, instead of at the scenario's end.
-    #[arg(long, value_name = "MS", allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::ms, allow_negative_numbers = true)]
     until: Option<f64>,
     /// Let the nodes run for this many ms before the scenario begins, so that they can elect a leader.
-    #[arg(long, value_name = "MS", default_value_t = 0.0, allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::ms, default_value_t = 0.0, allow_negative_numbers = true)]
     warm_up: f64,
     /// How long to wait, in ms, before treating a node as unresponsive. Within this time, a node must reply
     /// to `init`, and must send at least one message after receiving a request.
-    #[arg(long, value_name = "MS", default_value_t = 10_000.0, allow_negative_numbers = true)]
+    #[arg(long, value_name = "MS", value_parser = time::ms, default_value_t = 10_000.0, allow_negative_numbers = true)]
     timeout: f64,
     /// Append each node's standard error to n1.log, n2.log, … in this folder.
     #[arg(long, value_name = "FOLDER")]

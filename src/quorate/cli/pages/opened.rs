@@ -183,6 +183,9 @@ pub(crate) fn refused<'a>(attributes: &'a [Attribute], scenario: &Scenario) -> V
                 Some(one_of(&["true", "false"]))
             }
             "at" | "since" if value.is_empty() => None,
+            "at" | "since" if value.parse::<f64>().is_err() => {
+                Some(Words::each(|lang| said!(lang, "a number of milliseconds without a unit")))
+            }
             "at" | "since" if !value.parse().is_ok_and(|at: f64| (0.0..=end).contains(&at)) => {
                 Some(Words::each(|lang| said!(lang, "a time from 0 to {end} ms (the end of the run)", end)))
             }

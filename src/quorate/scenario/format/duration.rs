@@ -1,21 +1,27 @@
-//! Times with units, such as `"30s"`. Documents are always written in milliseconds, without a unit.
+//! Times with units, such as `"1m30s"`. Documents are always written in milliseconds, without a unit.
 
 /// The strings that [`with_unit`] accepts, as a regular expression for the schema.
 #[cfg(not(target_arch = "wasm32"))]
-pub(super) const PATTERN: &str = "^[0-9]+([.][0-9]+)? ?(ms|s|m|min|h)$";
+pub(super) const PATTERN: &str = "^([0-9]+([.][0-9]+)? ?(ms|s|m|min|h) ?)+$";
 
-/// Parses a time with a unit, and returns it in milliseconds.
-pub(super) fn with_unit(text: &str) -> Option<f64> {
-    let (number, unit) = text.split_at(text.bytes().position(|byte| !byte.is_ascii_digit() && byte != b'.')?);
-    let us = match unit.strip_prefix(' ').unwrap_or(unit) {
-        "ms" => 1e3,
-        "s" => 1e6,
-        "m" | "min" => 60e6,
-        "h" => 3_600e6,
-        _ => return None,
-    };
-    let is_complete = !number.starts_with('.') && !number.ends_with('.');
-    number.parse::<f64>().ok().filter(|_| is_complete).map(|number| (number * us).round() / 1e3)
+/// The units in microseconds. A unit precedes those with which it starts.
+const UNITS: [(&str, f64); 5] = [("ms", 1e3), ("s", 1e6), ("min", 60e6), ("m", 60e6), ("h", 3_600e6)];
+
+/// Parses one or more numbers with units, and returns their sum in milliseconds.
+pub(super) fn with_unit(mut text: &str) -> Option<f64> {
+    let mut sum = 0.0;
+    loop {
+        let (number, rest) =
+            text.split_at(text.bytes().position(|byte| !byte.is_ascii_digit() && byte != b'.')?);
+        let rest = rest.strip_prefix(' ').unwrap_or(rest);
+        let (rest, us) = UNITS.iter().find_map(|(unit, us)| Some((rest.strip_prefix(unit)?, us)))?;
+        let is_complete = !number.starts_with('.') && !number.ends_with('.');
+        sum += number.parse::<f64>().ok().filter(|_| is_complete)? * us;
+        text = rest.strip_prefix(' ').unwrap_or(rest);
+        if text.is_empty() {
+            return Some(sum.round() / 1e3);
+        }
+    }
 }
 
 /// Parses a plain number, or a time with a unit, which it returns in milliseconds.

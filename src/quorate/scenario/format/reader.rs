@@ -160,6 +160,11 @@ impl<'a> Place<'a> {
 
     /// Reads a length of time or a moment, given in ms or with a unit, exact to the µs.
     pub(crate) fn span(&self, least: Span, most: Span) -> Result<Span, Refusal> {
+        if self.is(Value::is_string) && self.ms().is_none() {
+            return Err(self.refuse(words!(
+                "a number of ms without quotes, or a time with units (ms, s, m, h) such as \"1m30s\""
+            )));
+        }
         self.ms()
             .filter(|ms| (least.as_ms()..=most.as_ms()).contains(ms))
             .map(|ms| Span((ms * 1e3).round() as u64))
@@ -174,7 +179,7 @@ impl<'a> Place<'a> {
         if self.is(Value::is_array) {
             return self.ends(least, most);
         }
-        if self.ms().is_some() {
+        if self.ms().is_some() || self.is(Value::is_string) {
             return self.span(least, most).map(SpanRange::exactly);
         }
         let (least, most) = (ms_text(least), ms_text(most));

@@ -1,0 +1,10 @@
+//! Parsers for options that take a time. A plain number has the option's own unit.
+
+pub(super) fn ms(text: &str) -> Result<f64, &'static str> {
+    crate::scenario::parse_ms(text)
+        .ok_or("expected a number, or a time with units (ms, s, m, h) such as 1m30s")
+}
+
+pub(super) fn seconds(text: &str) -> Result<f64, &'static str> {
+    text.parse().or_else(|_| Ok(ms(text)? / 1e3))
+}
