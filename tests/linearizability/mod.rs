@@ -8,6 +8,7 @@ mod items;
 mod jepsen;
 mod long;
 mod machines;
+mod mistakes;
 mod oracle;
 mod overlap;
 mod random;

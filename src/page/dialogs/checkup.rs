@@ -142,6 +142,7 @@ fn state(props: &SearchProps, search: &Search) -> Html {
 
 fn result(search: &Search, report: &CheckReport, lang: Lang) -> Html {
     let (class, mark, verdict) = match report.answer {
+        Answer::Orderable if report.is_vacuous() => ("later", Icon::Help, texts::NOTHING_SUCCEEDED),
         Answer::Pending | Answer::Orderable => ("good", Icon::Check, words::LINEARIZABLE),
         Answer::NotOrderable => ("bad", Icon::Cross, texts::NOT_LINEARIZABLE),
         Answer::Unknown => ("later", Icon::Help, texts::NOT_DECIDED),

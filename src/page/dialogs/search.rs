@@ -240,6 +240,7 @@ fn outcome(search: &Search, lang: Lang) -> (&'static str, &'static str) {
         Some(Report::Find(find)) if find.found.is_some() => ("bad", texts::CHIP_FOUND),
         Some(Report::Find(_)) => ("good", texts::CHIP_NOT_FOUND),
         Some(Report::Explore(explore)) if explore.is_bad() => ("bad", texts::CHIP_FOUND),
+        Some(Report::Check(check)) if check.is_vacuous() => ("bad", texts::CHIP_NO_SUCCESS),
         Some(Report::Check(check)) if !check.is_good() => ("bad", texts::CHIP_NO_ORDER),
         Some(Report::Compare(_)) => ("good", words::compare::COMPARED),
         Some(Report::Explore(_)) => ("good", texts::CHIP_NOT_FOUND),

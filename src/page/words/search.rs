@@ -74,6 +74,8 @@ super::words! {
     SAMPLE_BAD: "A stale read (not linearizable)";
     CHECKING: "Checking linearizability…";
     NOT_LINEARIZABLE: "Not linearizable";
+    NOTHING_SUCCEEDED: "Linearizable, but nothing succeeded";
+    CHIP_NO_SUCCESS: "Nothing succeeded";
     NOT_DECIDED: "Inconclusive";
     OPERATION_COUNT: "operations";
     KEY_COUNT: "keys";

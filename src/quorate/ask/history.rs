@@ -86,6 +86,7 @@ pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
     }
     let texts = [
         ("sentence", history.explanation(findings, history, lang)),
+        ("warning", history.warning(findings, lang)),
         ("initial", history.initial()),
         ("assumed", history.assumed(findings, lang)),
     ];

@@ -43,7 +43,7 @@ Models and their operations:
   once          write, read (a register that can be written once)
 
 Exit codes:
-  0  every history is linearizable
+  0  every history is linearizable (with a warning if no operation succeeded)
   1  at least one history is not linearizable
   2  a file is not a history, or the check reached the --budget or --memory limit
 

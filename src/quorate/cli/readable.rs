@@ -61,6 +61,9 @@ fn indented(lines: impl IntoIterator<Item = String>) -> impl Iterator<Item = Str
 /// The result of `quorate check`.
 pub(super) fn history(result: &Value, lang: Lang) -> Vec<String> {
     let verdict = match result["verdict"].as_str() {
+        Some("linearizable") if result["warning"].is_string() => {
+            said!(lang, "linearizable, but nothing succeeded")
+        }
         Some("linearizable") => said!(lang, "linearizable"),
         Some("not linearizable") => said!(lang, "NOT linearizable"),
         _ => said!(lang, "inconclusive"),
@@ -76,8 +79,9 @@ pub(super) fn history(result: &Value, lang: Lang) -> Vec<String> {
         operations,
         keys
     )];
-    let sentences =
-        ["sentence", "assumed"].into_iter().filter_map(|name| result[name].as_str().map(str::to_owned));
+    let sentences = ["warning", "sentence", "assumed"]
+        .into_iter()
+        .filter_map(|name| result[name].as_str().map(str::to_owned));
     let failed = Value::from_iter(items(&result["failures"]).iter().map(|failure| failure["key"].clone()));
     let keys = (items(&failed).len() > 1)
         .then(|| said!(lang, "Non-linearizable keys: {keys}", keys = listed(&failed, plain)));

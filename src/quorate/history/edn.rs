@@ -75,8 +75,34 @@ impl<'a> Reader<'a> {
                 self.open = Some(if c == '[' { ']' } else { ')' });
                 continue;
             }
-            return Ok(Some((line, self.value(0)?)));
+            return Ok(Some((line, self.event(c)?)));
         }
+    }
+
+    /// Reads an event that begins with `first`. One that is cut short swallows the events below it, so the error
+    /// would otherwise be reported far from its cause.
+    fn event(&mut self, first: char) -> Result<Value<'a>, BadHistory> {
+        let (start, line) = (self.at, self.line);
+        let event = self.value(0);
+        if self.line == line {
+            return event;
+        }
+        let is_at_end = self.text[self.at..].trim_start().is_empty();
+        let has_others =
+            || self.text[start..self.at].lines().skip(1).any(|own| own.trim_start().starts_with(first));
+        let is_cut = match event {
+            // A vector may have taken the closing bracket of the whole history.
+            Ok(Value::List(_)) => self.open.is_some() && is_at_end && has_others(),
+            Ok(_) => false,
+            Err(_) => is_at_end || has_others(),
+        };
+        if is_cut {
+            return Err(BadHistory::at(
+                line,
+                words!("the event that starts here is not closed, so it may be truncated"),
+            ));
+        }
+        event
     }
 
     /// Whether the list at this position contains events and is not an event itself.

@@ -20,7 +20,7 @@ pub(super) fn index_of<'a>(name: &'a str, unknown: &mut Option<&'a str>) -> Opti
     index
 }
 
-/// The fields of an event. As in [`Value::get`], the first of each name counts, and lower case takes precedence.
+/// The fields of an event. As in [`Value::get`], lower case takes precedence.
 #[derive(Debug, PartialEq)]
 pub(super) struct Fields<'a> {
     pub(super) process: Option<&'a Value<'a>>,

@@ -7,12 +7,15 @@ use crate::check::linear::{
     Answer, Budget, Call, Checked, Checking, Datum, Doing, Failure, Model, Names, Object, Texts, Verdict,
     check,
 };
-use crate::model::{Lang, said};
+use crate::model::{Lang, Text, said};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The number of keys that a sentence names, and for which a second start is tried if the first one fits.
 const KEYS_MAX: usize = 10;
+
+/// The start of [`History::warning`].
+pub(crate) const NOTHING_SUCCEEDED: Text = text!("No operation succeeded");
 
 /// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -192,6 +195,23 @@ impl History {
             _ => said!(lang, "Other non-linearizable keys: {keys} and {more} more.", keys, more),
         };
         Some([first, also].join(lang.marks().space))
+    }
+
+    /// A warning if the history is linearizable, but no operation in it succeeded.
+    pub(crate) fn warning(&self, findings: &Findings, lang: Lang) -> Option<String> {
+        // For a set, `Differs` is the successful reply `false`.
+        let is_success = |(_, answer)| answer != Answer::Differs || self.object.model() == Model::Set;
+        let is_vacuous = matches!(findings.checked.verdict, Verdict::Linearizable { .. })
+            && !self.calls.iter().any(|call| call.returned.is_some_and(is_success));
+        let (start, count) = (NOTHING_SUCCEEDED.get(lang), self.calls.len() + self.failed.len());
+        is_vacuous.then(|| {
+            said!(
+                lang,
+                "{start} (0 of {count}), so this history does not show that the system works.",
+                start,
+                count
+            )
+        })
     }
 
     /// The line of a call's answer, if the file ends within it.

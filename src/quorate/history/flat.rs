@@ -4,6 +4,7 @@
 //! the checker takes to check it. It still reads everything that this module declines, and finds all syntax errors.
 
 use super::fields::{Fields, NAMES, index_of};
+use super::keys::PAIRED_MAX;
 use super::value::Value;
 
 /// The greatest nesting depth of lists and objects.
@@ -17,6 +18,8 @@ pub(super) struct Flat<'a> {
     values: [Value<'a>; NAMES.len()],
     is_present: [bool; NAMES.len()],
     unknown: Option<&'a str>,
+    /// The names that are not spelled as in [`NAMES`].
+    others: Vec<&'a str>,
     /// The last value that is not used.
     ignored: Value<'a>,
     /// The memory of an overwritten list, for the next one.
@@ -29,11 +32,19 @@ impl<'a> Flat<'a> {
     pub(super) fn read(&mut self, text: &'a str) -> Option<usize> {
         let mut scanner = Scanner { text, at: 0 };
         (self.is_present, self.unknown) = Default::default();
+        self.others.clear();
         scanner.take(b'{')?;
         loop {
             scanner.take(b'"')?;
             let index = match NAMES.iter().position(|name| scanner.take_name(name)) {
-                None => index_of(scanner.name()?, &mut self.unknown),
+                None => {
+                    let name = scanner.name()?;
+                    if self.others.len() == PAIRED_MAX || self.others.contains(&name) {
+                        return None;
+                    }
+                    self.others.push(name);
+                    index_of(name, &mut self.unknown)
+                }
                 index => index,
             };
             let slot = match index {

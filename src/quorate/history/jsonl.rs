@@ -2,7 +2,7 @@
 
 use super::builder::Type;
 use super::entry::{Entry, Sink};
-use super::error::{BadHistory, expected};
+use super::error::{BadHistory, expected, quoted};
 use super::fields::Fields;
 use super::flat::Flat;
 use super::options::Options;
@@ -69,10 +69,24 @@ impl<'a> Objects<'a> {
             |close: char| BadHistory::at(line, words!("the file is truncated (expected `{close}`)", close));
         match Value::of_json(rest) {
             Some(Ok((object @ Value::Map(_), length))) => {
+                super::keys::check(line, &object)?;
                 self.pass(length);
                 Ok(Some((line, object, &rest[..length])))
             }
             Some(Err(error)) if error.is_eof() && rest.starts_with('{') => Err(cut_off('}')),
+            // The first line of an indented object does not show the mistake.
+            Some(Err(error)) if rest.lines().next().is_some_and(|first| first.trim() == "{") => {
+                let below = error.line().saturating_sub(1);
+                let found = rest.lines().nth(below).unwrap_or_default().trim();
+                Err(BadHistory::at(
+                    line,
+                    words!(
+                        "the object that starts here has a syntax error at {found} on line {line}",
+                        found = quoted(found),
+                        line = line as usize + below
+                    ),
+                ))
+            }
             Some(_) => Err(expected(line, OBJECT, rest.lines().next().unwrap_or_default())),
             None if self.is_open => Err(cut_off(']')),
             None => Ok(None),
@@ -90,6 +104,7 @@ fn head(text: &str) -> Result<Option<(u32, Value<'_>)>, BadHistory> {
 pub(super) fn options(text: &str, given: &Options) -> Result<Options, BadHistory> {
     let mut options = given.clone();
     let Some((line, head)) = head(text)? else { return Ok(options) };
+    head.get("initial").map_or(Ok(()), |initial| super::keys::check_nested(line, initial))?;
     if let Some(name) = head.get("model") {
         let named = name.name().and_then(|name| given.clone().with_model(name));
         let named = named.ok_or_else(|| expected(line, text!("the name of a model"), &name.shown()))?;

@@ -13,6 +13,7 @@ use crate::scenario::words;
 pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
     let mut reader = Reader::new(text);
     while let Some((line, value)) = reader.next()? {
+        super::keys::check(line, &value)?;
         if !sink(parse(line, &value)?)? {
             break;
         }

@@ -52,6 +52,7 @@ mod fields;
 mod findings;
 mod flat;
 mod jsonl;
+mod keys;
 mod knossos;
 mod log;
 mod options;
@@ -64,6 +65,7 @@ use crate::scenario::words;
 pub use error::BadHistory;
 pub use export::to_jsonl;
 pub(crate) use fence::unfenced;
+pub(crate) use findings::NOTHING_SUCCEEDED;
 pub use findings::{Findings, OtherStart};
 pub use options::Options;
 
@@ -136,7 +138,7 @@ impl Format {
         /// The number of lines within which a log must have an event, if it begins with something else.
         const LINES: usize = 2_000;
         let is_vector = first.starts_with(['(', '[']) && log::is_event(after);
-        if is_json(first) || first.starts_with('[') && is_json(after) {
+        if is_json(after) && !first.starts_with('(') {
             Some(Self::Jsonl)
         } else if first.starts_with([';', '#']) || after.starts_with('{') || is_vector {
             Some(Self::Knossos)
@@ -412,7 +414,11 @@ fn build(
     let mut builder = Builder::new(is_jepsen);
     entries(text, &mut |entry| {
         match entry {
-            Some(entry) => layout.event(entry, &mut builder).and_then(|event| builder.event(&event))?,
+            Some(entry) => {
+                keys::check_nested(entry.line, entry.value)?;
+                entry.key.map_or(Ok(()), |key| keys::check_nested(entry.line, key))?;
+                layout.event(entry, &mut builder).and_then(|event| builder.event(&event))?;
+            }
             None => builder.skip(),
         }
         Ok(true)

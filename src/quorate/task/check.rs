@@ -81,6 +81,13 @@ pub struct CheckReport {
 }
 
 impl CheckReport {
+    /// Whether the history is linearizable, but no operation succeeded. The released fields have no room for this.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_vacuous(&self) -> bool {
+        self.sentence.get(Lang::En).starts_with(history::NOTHING_SUCCEEDED.get(Lang::En))
+    }
+
     /// Whether nothing is wrong with the history so far.
     #[must_use]
     pub const fn is_good(&self) -> bool {
@@ -139,7 +146,11 @@ pub fn is_history(text: &str) -> bool {
             let has = |text: &str, field: &str| {
                 text.as_bytes().windows(field.len()).any(|word| word.eq_ignore_ascii_case(field.as_bytes()))
             };
-            has(if is_array { text } else { first }, "\"process\"") || has(first, "\"model\"")
+            // A broken scenario may be indented too.
+            let is_indented =
+                || !first.contains('}') && has(text, "\"invoke\"") && !has(text, "\"protocol\"");
+            has(if is_array || is_indented() { text } else { first }, "\"process\"")
+                || has(first, "\"model\"")
         }
     }
 }
@@ -243,8 +254,11 @@ impl Names for Short<'_> {
 fn judged(history: &History, findings: &Findings) -> CheckReport {
     let checked = &findings.checked;
     let sentence = |lang: Lang| {
-        let sentences =
-            [history.explanation(findings, &Short(history), lang), history.assumed(findings, lang)];
+        let sentences = [
+            history.warning(findings, lang),
+            history.explanation(findings, &Short(history), lang),
+            history.assumed(findings, lang),
+        ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(lang.marks().space)
     };
     let (answer, bars) = match &checked.verdict {

@@ -87,6 +87,7 @@ impl<'a> Line<'a> {
 
     /// A time that is not before `least`.
     pub(super) fn time(&self, field: &str, least: Time) -> Result<Time, BadHistory> {
+        self.read(field, || words!("a number of milliseconds"), Value::as_f64)?;
         let most = DURATION_MAX.as_ms();
         let what = || words!("a time from {least} to {most} ms", least = least.as_ms(), most);
         self.read(field, what, |value| {

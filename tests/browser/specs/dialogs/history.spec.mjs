@@ -80,3 +80,10 @@ test("a bad history is refused in one sentence, and the session stays", { tag: "
   await expect(alert(page).getByRole("paragraph")).toContainText("Failed to open. The input must be");
   expect(await traceOf(page)).toBe(before);
 });
+
+test("an indented history in which nothing succeeded is not shown as a pass", async ({ quorate: page }) => {
+  const event = (type) => JSON.stringify({ process: 0, type, f: "write", value: 1 }, null, 2);
+  await drop(page, "run.json", ["invoke", "info"].map(event).join("\n"));
+  await expect(dialog(page)).toContainText("Linearizable, but nothing succeeded");
+  await expect(dialog(page)).toContainText("No operation succeeded (0 of 1)");
+});

@@ -1,0 +1,40 @@
+//! Refuses duplicate keys. Parsers disagree about which of the values counts, and the verdict may depend on it.
+
+use super::error::{BadHistory, quoted};
+use super::value::Value;
+use crate::scenario::words;
+use std::collections::BTreeSet;
+
+/// The most keys that are compared in pairs, which needs no allocation.
+pub(super) const PAIRED_MAX: usize = 16;
+
+/// Checks the keys of a map, but not those within its values.
+pub(super) fn check(line: u32, map: &Value<'_>) -> Result<(), BadHistory> {
+    let (fields, mut seen) = (map.fields(), BTreeSet::new());
+    for (index, (key, _)) in fields.iter().enumerate() {
+        let is_duplicate = match key.name().filter(|_| fields.len() <= PAIRED_MAX) {
+            Some(name) => fields[..index].iter().any(|(other, _)| other.name() == Some(name) && other == key),
+            None => !seen.insert(key.shown().into_owned()),
+        };
+        if is_duplicate {
+            let key = quoted(&key.shown());
+            return Err(BadHistory::at(
+                line,
+                words!("duplicate key {key}. Keep only one of its values", key),
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Checks every map within a value.
+pub(super) fn check_nested(line: u32, value: &Value<'_>) -> Result<(), BadHistory> {
+    match value {
+        Value::List(items) | Value::Set(items) => items.iter().try_for_each(|item| check_nested(line, item)),
+        Value::Map(fields) => {
+            check(line, value)?;
+            fields.iter().try_for_each(|(key, value)| check_nested(line, key).and(check_nested(line, value)))
+        }
+        Value::Nil | Value::Whole(_) | Value::Word(_) | Value::Text(_) | Value::Keyword(_) => Ok(()),
+    }
+}
