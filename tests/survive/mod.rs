@@ -1,5 +1,8 @@
 //! What real clusters survive.
 
+mod degraded_failover;
+mod degraded_quorums;
+mod input;
 mod oracle;
 mod real_patroni;
 mod real_redis;

@@ -117,6 +117,8 @@ struct Inner {
     /// Whether the open cluster comes from a file of the person's own.
     is_imported: Cell<bool>,
     import_notes: RefCell<Vec<Words>>,
+    /// The names and addresses of the last imported nodes. They are never stored or shared.
+    import_names: RefCell<Vec<(String, Vec<String>)>>,
     /// Whether somebody waits for the interpreter.
     is_fetching: Cell<bool>,
     /// The record of the trace that was sought last.
@@ -165,6 +167,7 @@ impl Host {
             answers: Cell::new(false),
             is_imported: Cell::new(false),
             import_notes: RefCell::default(),
+            import_names: RefCell::default(),
             is_fetching: Cell::new(false),
             sought: Cell::new(None),
             handled: handled::Handled::default(),
@@ -312,6 +315,10 @@ impl Host {
     /// What was left out or assumed when the open cluster was read from a file.
     pub(crate) fn import_notes(&self) -> &RefCell<Vec<Words>> {
         &self.inner.import_notes
+    }
+
+    pub(crate) fn import_names(&self) -> &RefCell<Vec<(String, Vec<String>)>> {
+        &self.inner.import_names
     }
 
     /// The record of the trace that was sought since the last selection. The session only knows its event.

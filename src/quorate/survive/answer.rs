@@ -1,15 +1,15 @@
 //! The JSON interface, which reads a cluster and answers one question about it.
 
 use crate::model::Lang;
-use crate::scenario::{Place, Refusal, Words, parse, words};
+use crate::scenario::{Place, Refusal, parse, words};
 use crate::survive::import::{Imported, import};
-use crate::survive::model::{Cluster, NODES_MAX, STEPS_MAX, Step};
+use crate::survive::model::{NODES_MAX, STEPS_MAX, Step};
 use serde_json::{Value, json};
 
 /// Answers for a cluster document or a configuration file, as JSON.
 ///
 /// `options` is empty or a JSON object. It may have `lang`, and `steps` such as
-/// `[{"stop": ["db-1"]}, {"lose": ["east", "db-5"]}]`. With steps, the answer is what holds after them; without, it is
+/// `[{"stop": ["db-1"]}, {"lose": ["east", "10.0.0.5"]}]`. With steps, the answer is what holds after them; without, it is
 /// that of [`Survey::to_json`](super::Survey::to_json).
 ///
 /// # Errors
@@ -19,34 +19,38 @@ pub fn answer(text: &str, options: &str) -> Result<Value, Refusal> {
     let options = Place::root(&options).fields(&["lang", "steps"])?;
     let lang = options.get("lang").map(|place| place.choice(Lang::CODES)).transpose()?;
     let lang = lang.map_or_else(Lang::default, |index| Lang::ALL[index]);
-    let Imported { cluster, notes, .. } = import(text)?;
+    let imported = import(text)?;
+    let cluster = &imported.cluster;
     let answer = match options.get("steps") {
         Some(steps) => {
             let steps = steps.items(0, STEPS_MAX)?;
-            let steps = steps.iter().map(|step| read_step(&cluster, step)).collect::<Result<Vec<_>, _>>()?;
+            let steps = steps.iter().map(|step| read_step(&imported, step)).collect::<Result<Vec<_>, _>>()?;
             cluster.after_json(&steps, lang)?
         }
-        None => cluster.survey().to_json(&cluster, lang),
+        None => cluster.survey().to_json(cluster, lang),
     };
-    Ok(with_notes(answer, &notes, lang))
+    Ok(with_notes(answer, &imported, lang))
 }
 
 /// The text of each assumption that is stored in a cluster and still open.
 #[cfg(feature = "cli")]
-pub(crate) fn assumptions(cluster: &Cluster) -> Vec<Words> {
+pub(crate) fn assumptions(cluster: &super::Cluster) -> Vec<crate::scenario::Words> {
     let all = super::model::analysis::Analysis::of(cluster).map(|analysis| analysis.assumptions());
     all.into_iter().flatten().filter(|own| own.id.is_some()).map(|own| own.text).collect()
 }
 
-/// Adds the notes of an import to a result.
-pub(crate) fn with_notes(mut answer: Value, notes: &[Words], lang: Lang) -> Value {
+/// Adds the notes and the addresses of an import to a result.
+pub(crate) fn with_notes(mut answer: Value, imported: &Imported, lang: Lang) -> Value {
+    for own in imported.addresses.chunk_by(|a, b| a.node == b.node) {
+        answer["addresses"][&own[0].node] = own.iter().map(|own| own.text.as_str()).collect();
+    }
     if let Some(all) = answer["notes"].as_array_mut() {
-        all.extend(notes.iter().map(|note| json!(note.get(lang))));
+        all.extend(imported.notes.iter().map(|note| json!(note.get(lang))));
     }
     answer
 }
 
-fn read_step(cluster: &Cluster, place: &Place<'_>) -> Result<Step, Refusal> {
+fn read_step(imported: &Imported, place: &Place<'_>) -> Result<Step, Refusal> {
     let fields = place.fields(&["lose", "stop"])?;
     let clean = fields.has("stop");
     if clean {
@@ -54,7 +58,9 @@ fn read_step(cluster: &Cluster, place: &Place<'_>) -> Result<Step, Refusal> {
     }
     let mut losses = Vec::new();
     for name in fields.need(if clean { "stop" } else { "lose" }).items(1, NODES_MAX)? {
-        losses.extend(cluster.losses(name.word()).map_err(|refusal| name.refuse(refusal.expected))?);
+        losses.extend(
+            imported.step(name.word(), clean).map_err(|refusal| name.refuse(refusal.expected))?.losses,
+        );
     }
     Ok(Step { losses, clean })
 }

@@ -193,7 +193,7 @@ fn banners_and_passed_health_checks_are_ignored() {
         ETCD[0]
     );
     assert_eq!(cluster(&text), cluster(ETCD[0]));
-    assert_ne!(assumed(&text.replace("healthy", "unhealthy")), assumed(ETCD[0]));
+    assert!(refusal(&text.replace("healthy", "unhealthy")).to_string().contains("already failed"));
 }
 
 #[test]
@@ -220,14 +220,15 @@ fn voters_that_share_an_address_are_an_assumption() {
                 row.replace("HOST", &format!("[fd00::{host}]")).replace('N', &id.to_string())
             };
             let rows: Vec<_> = hosts.chars().zip(1..).map(fill).collect();
-            assert_eq!(assumed(&format!("{start}{}{end}", rows.join(separator))), expected, "{row}");
+            let text = format!("{start}{}{end}", rows.join(separator)).replacen("follower", "leader", 1);
+            assert_eq!(assumed(&text), expected, "{row}");
         }
     }
 }
 
 #[test]
-fn a_consul_voter_that_is_far_behind_may_be_down() {
-    for (lag, is_assumed) in [("250 commits", false), ("251 commits", true)] {
-        assert_eq!(assumed(&CONSUL.replace("22 commits", lag)).contains("lagging-voter"), is_assumed);
+fn a_consul_voter_that_is_far_behind_counts_as_down() {
+    for (lag, is_down) in [("250 commits", false), ("251 commits", true)] {
+        assert_eq!(cluster(&CONSUL.replace("22 commits", lag)).nodes[2].down, is_down);
     }
 }

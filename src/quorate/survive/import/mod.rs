@@ -1,18 +1,4 @@
-//! Reads a [`Cluster`] from the files that operators already have.
-//!
-//! | System | What is read |
-//! |---|---|
-//! | ZooKeeper | `zoo.cfg`, the dynamic configuration file, the output of `config` |
-//! | corosync | `corosync.conf`, the output of `corosync-quorumtool` or `pvecm status` |
-//! | MongoDB | the output of `rs.conf()`, from either shell or as Extended JSON |
-//! | etcd | the output of `etcdctl member list`: simple, `table`, `json`, `fields`, and that of v2 |
-//! | Consul | the output of `consul operator raft list-peers` |
-//! | KRaft | `controller.quorum.voters`, the output of `kafka-metadata-quorum describe --status` |
-//! | CometBFT | `genesis.json`, and the answers of `/genesis` and `/validators` |
-//! | Redis | `sentinel.conf`, `redis.conf`, the output of `SENTINEL masters` and `INFO replication` |
-//! | MySQL | the output of `SHOW VARIABLES` |
-//! | Patroni | the output of `patronictl list` and `show-config`, `patroni.yml` |
-//! | Kafka | the output of `kafka-topics --describe` |
+//! Reads a [`Cluster`] from the files that operators already have. Each system's descriptor lists its formats.
 //!
 //! The format is recognised by content. Every line is accounted for by an importer, reported in a note, or rejected.
 //! Clusters, notes and errors contain no addresses or passwords from the input.
@@ -20,6 +6,7 @@
 crate::model::translations!(crate::survive::import);
 
 mod deployment;
+mod imported;
 #[cfg(test)]
 mod line_tests;
 #[cfg(test)]
@@ -29,9 +16,10 @@ use crate::scenario::{Fenced, Refusal, Words, words};
 use crate::survive::input::files::Files;
 use crate::survive::input::source::{Line, whole};
 use crate::survive::input::unread::{self, Kind};
-use crate::survive::input::{Format, Report, Sign, json, names, source, wraps};
+use crate::survive::input::{Format, Report, Sign, addresses, json, names, source, wraps};
 use crate::survive::model::profile::Design;
 use crate::survive::model::{Cluster, System};
+pub use imported::Imported;
 use serde::de::IgnoredAny;
 
 /// The greatest size of a file, in bytes. Only a genesis file, which also holds every account, may be larger.
@@ -39,16 +27,6 @@ const FILE_MAX: usize = 1 << 20;
 
 /// The number of bytes at the start of a file by which its format is recognised.
 const HEAD_MAX: usize = 1 << 18;
-
-/// A cluster that was read from a file.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct Imported {
-    /// The cluster, which has passed [`Cluster::check`].
-    pub cluster: Cluster,
-    /// Remarks on the input, such as lines that were not used. Assumptions are stored in the cluster.
-    pub notes: Vec<Words>,
-}
 
 const DOCUMENT: Format = Format::new(
     0,
@@ -89,7 +67,7 @@ fn import_all(files: &[(&str, &str)]) -> Result<Imported, Refusal> {
             let expected = words!("a configuration file or command output");
             return Err(Refusal { path: (*name).into(), ..whole(expected, found) });
         }
-        return Ok(Imported { cluster: cluster?, notes: Vec::new() });
+        return Ok(Imported { cluster: cluster?, notes: Vec::new(), addresses: Vec::new() });
     }
     let size = files.iter().map(|(_, text)| text.len()).sum();
     if size > FILE_MAX
@@ -99,7 +77,8 @@ fn import_all(files: &[(&str, &str)]) -> Result<Imported, Refusal> {
     }
     let files = Files::new(files);
     let (cluster, report, _) = read_unwrapped(&files).map_err(|refusal| files.locate_refusal(refusal))?;
-    Ok(Imported { cluster, notes: report.notes.iter().map(|note| files.locate(note)).collect() })
+    let notes = report.notes.iter().map(|note| files.locate(note)).collect();
+    Ok(Imported { addresses: addresses::collect(&cluster, &report), cluster, notes })
 }
 
 /// Reads a cluster file, or a scenario that contains a cluster. Returns `None` for any other text.
@@ -159,7 +138,7 @@ fn read_unwrapped(files: &Files) -> Result<Reading, Refusal> {
 
 fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
     let head = if text.len() > FILE_MAX { head(text) } else { text.into() };
-    let mut report = Report::new(files.starts.clone());
+    let mut report = Report::new(&head, files.starts.clone());
     let deployment =
         deployment::refusal(&head).filter(|_| recognise(&deployment::remainder(&head)).is_none());
     let format = recognise(&head).or_else(|| part(&head).filter(|_| deployment.is_none()));
@@ -184,7 +163,7 @@ fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
     let classify = |line: Line<'_>| match other_system(line.text, system) {
         _ if only_members_matter => Kind::Text,
         Some(other) => Kind::System(other.name()),
-        None if unread::is_prose(line.text) => Kind::Text,
+        None if unread::is_harmless(line.text) => Kind::Text,
         None => Kind::Configuration,
     };
     let is_document = format.rank == DOCUMENT.rank;

@@ -131,7 +131,7 @@ fn a_second_system_in_the_text_is_noted() {
     for (first, second) in all.iter().flat_map(|a| all.map(|b| (*a, b))).filter(|(a, b)| a != b) {
         let text = format!("{first}\n$ next\n{second}");
         // These pairs describe one cluster.
-        let related = [[COROSYNC, PVECM], [KRAFT, TOPIC], [PATRONI, ETCD[0]], [PATRONI, ETCD[3]]];
+        let related: [&[&str]; 3] = [&[COROSYNC, PVECM], &[KRAFT, TOPIC], &[PATRONI, ETCD[0], ETCD[3]]];
         if import(&text).is_ok()
             && !related.iter().any(|pair| pair.contains(&first) && pair.contains(&second))
         {

@@ -2,7 +2,10 @@
 
 crate::model::translations!(crate::survive::input);
 
+pub(super) mod addresses;
+mod commands;
 pub(super) mod files;
+pub(super) mod health;
 pub(super) mod hosts;
 pub(super) mod json;
 pub(super) mod lists;

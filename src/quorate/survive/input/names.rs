@@ -24,12 +24,22 @@ pub(in crate::survive) fn assign(nodes: &mut [Member], numbered: impl Fn(usize) 
     for wish in wishes.iter().flatten() {
         *counts.entry(wish.clone()).or_insert(0) += 1;
     }
-    counts.retain(|_, count| *count == 1);
-    let mut taken: BTreeSet<String> = counts.keys().cloned().collect();
+    let mut taken: BTreeSet<String> = counts.keys().map(|wish| wish.to_lowercase()).collect();
     for (index, (node, wish)) in nodes.iter_mut().zip(wishes).enumerate() {
-        let wish = wish.filter(|wish| counts.contains_key(wish));
-        node.name = wish.unwrap_or_else(|| unique(&numbered(index), &mut taken));
+        node.name = wish.filter(|wish| counts[wish] == 1).unwrap_or_else(|| unused(&numbered(index), &taken));
+        taken.insert(node.name.to_lowercase());
     }
+}
+
+/// The name itself or, if it is in use, a variant with letters for digits, which nobody mistakes for the original.
+pub(super) fn unused(name: &str, used: &BTreeSet<String>) -> String {
+    let letter = |c: char| c.to_digit(10).map_or(c, |digit| b"zabcdefghi"[digit as usize].into());
+    let mut free = name.to_owned();
+    while used.contains(&free.to_lowercase()) {
+        let lettered: String = free.chars().map(letter).collect();
+        free = if lettered == free { lettered + "x" } else { lettered };
+    }
+    free
 }
 
 /// Takes a name, with a number after it if it is taken already.
@@ -131,7 +141,7 @@ mod tests {
     fn equal_names_are_numbered_around_those_that_are_taken() {
         let mut nodes = ["db.east.example", "db.west.example", "node-1", &"x-".repeat(90)].map(Member::new);
         assign(&mut nodes, |index| format!("node-{}", index + 1));
-        assert_eq!([&nodes[0].name, &nodes[1].name, &nodes[2].name], ["node-1-2", "node-2", "node-1"]);
+        assert_eq!([&nodes[0].name, &nodes[1].name, &nodes[2].name], ["node-a", "node-2", "node-1"]);
         assert_eq!(nodes[3].name.len(), LENGTH_MAX);
     }
 }

@@ -1,7 +1,9 @@
 //! What an importer has done with each line, and what it had to assume.
 
+use super::names;
 use super::source::{Line, line_at};
 use crate::scenario::{Words, words};
+use crate::survive::model::Member;
 use crate::survive::model::facts::Fact;
 use std::collections::BTreeSet;
 
@@ -12,6 +14,12 @@ pub(in crate::survive) struct Report {
     pub notes: Vec<Words>,
     /// Entries for `Cluster::assumptions`.
     pub assumptions: Vec<String>,
+    /// Pairs of a node's name and one of its addresses, as the input spells it.
+    pub addresses: Vec<(String, String)>,
+    /// Whether the importer has made a site of each machine.
+    pub sites_are_machines: bool,
+    /// The words of the text, in lower case.
+    words: BTreeSet<String>,
     /// Indexed by line number. A genesis file can have millions of lines.
     accounted: Vec<bool>,
     /// The byte offset of the last span, and the number of line breaks before it.
@@ -22,8 +30,24 @@ pub(in crate::survive) struct Report {
 }
 
 impl Report {
-    pub fn new(file_starts: Vec<usize>) -> Self {
-        Self { file_starts, ..Self::default() }
+    pub fn new(text: &str, file_starts: Vec<usize>) -> Self {
+        let words = text.split(|c: char| !c.is_alphanumeric() && c != '-').map(str::to_lowercase).collect();
+        Self { words, file_starts, ..Self::default() }
+    }
+
+    /// Records an address, URL or host name of the node with this final name. It never reaches the cluster.
+    pub fn address(&mut self, name: &str, address: &str) {
+        self.addresses.push((name.into(), address.into()));
+    }
+
+    /// Returns a made-up name such as `db-2`, or `db-b` if the input contains `db-2`, which may be another machine.
+    pub fn invent(&self, name: &str) -> String {
+        names::unused(name, &self.words)
+    }
+
+    /// Like [`names::assign`], for numbers that are only positions in a list.
+    pub fn name_nodes(&self, nodes: &mut [Member], stem: &str) {
+        names::assign(nodes, |index| self.invent(&format!("{stem}-{}", index + 1)));
     }
 
     /// Accounts for the lines of a value that occupies these bytes of the text.

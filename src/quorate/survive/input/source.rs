@@ -27,7 +27,7 @@ impl<'a> Line<'a> {
         refuse_line(self.number, expected, found)
     }
 
-    /// Whether this is the prompt of a shell with its command, or the name of a file as `head` prints it.
+    /// Whether this is a prompt with its command, a query without a prompt, or the name of a file as `head` prints it.
     pub fn is_prompt(self) -> bool {
         let before = self.text.split_once(['$', '#', '>', '%']).map_or("", |(before, _)| before);
         let is_place = before.contains('@')
@@ -37,6 +37,7 @@ impl<'a> Line<'a> {
             .iter()
             .any(|start| self.text.starts_with(start))
             || is_place && !before.contains('=') && before.split_whitespace().count() <= 2
+            || super::commands::is_query(self.text)
     }
 
     /// The text before the first pipe into a filter such as `grep`, if there is such a pipe.

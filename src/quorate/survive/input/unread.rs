@@ -1,6 +1,7 @@
 //! Reports the lines that no importer accounted for. They are never quoted, because they may contain passwords.
 
 use super::Report;
+use super::commands::{is_query, reports_failure};
 use super::source::{Line, lines};
 use crate::scenario::{Words, words};
 use crate::survive::model::facts::{CHANGE, OTHER_SYSTEM, UNREAD};
@@ -20,7 +21,11 @@ const BANNERS: [&str; 12] = [
 ];
 
 /// Commands that change a cluster of any system.
-const COMMON_CHANGES: [&str; 2] = ["systemctl stop", "systemctl kill"];
+#[rustfmt::skip]
+const COMMON_CHANGES: [&str; 9] = [
+    "systemctl stop", "systemctl kill", "docker stop", "docker kill", "compose stop", "delete pod", "pkill",
+    "cluster stop", "zkserver sh stop",
+];
 
 /// What an unread line appears to be.
 #[derive(Clone, Copy, PartialEq)]
@@ -42,6 +47,13 @@ pub(in crate::survive) fn report(
     report: &mut Report,
 ) -> usize {
     let all: Vec<_> = lines(text).collect();
+    for parts in all.chunk_by(|line, _| line.text.ends_with('\\')).filter(|parts| parts.len() > 1) {
+        let joined =
+            Line { text: &parts.iter().map(|line| line.text).collect::<Vec<_>>().join(" "), ..parts[0] };
+        if is_query(commands(joined).trim()) && change(joined, changes).is_none() {
+            parts.iter().for_each(|line| report.account(*line));
+        }
+    }
     let mut kinds = Vec::new();
     for block in all.chunk_by(|a, b| a.text.starts_with('#') && b.text.starts_with('#')) {
         for &line in block {
@@ -86,7 +98,7 @@ fn note(place: Words, kind: Kind) -> Words {
     match kind {
         Kind::Text => words!("{place}: this text was not used.", place),
         Kind::Configuration => {
-            words!("{place}: this looks like configuration or a member list, but it was not used.", place)
+            words!("{place}: this looks like a setting, a member or an error, but it was not used.", place)
         }
         Kind::System(name) => {
             words!("{place}: this appears to describe {name}, so it was not used.", place, name)
@@ -134,6 +146,20 @@ fn is_decoration(line: Line<'_>) -> bool {
         || line.is_prompt() && text.split_once('@').is_none_or(|(id, _)| id.parse::<u64>().is_err())
         || ["#", "//", "```", "~~~"].iter().chain(&BANNERS).any(|start| text.starts_with(start))
         || !text.contains(char::is_alphanumeric) && !matches!(text, "..." | "…" | "[...]")
+}
+
+/// Whether an unread line cannot be a setting, the state of a member or an error.
+pub(in crate::survive) fn is_harmless(text: &str) -> bool {
+    let is_session = matches!(
+        text.split_whitespace().collect::<Vec<_>>()[..],
+        ["ssh", _]
+            | ["export", "ETCDCTL_API=3"]
+            | ["sudo", "-i" | "-s"]
+            | ["Connection", "to", _, "closed."]
+            | ["real" | "user" | "sys", _]
+            | ["Mon" | "Tue" | "Wed" | "Thu" | "Fri" | "Sat" | "Sun", _, _, _, _, _]
+    );
+    (is_session || is_prose(text)) && !reports_failure(text)
 }
 
 /// Whether a line reads like a sentence or a label, rather than a setting or a table row.

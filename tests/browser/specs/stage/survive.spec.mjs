@@ -197,6 +197,6 @@ test("the name of each pasted address is shown, but not stored", async ({ page }
   await addressWith(page, ({ cluster }) => cluster?.system === "zookeeper");
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain("10.20.30");
   await page.reload();
-  await expect(table(page)).toContainText("server.2");
+  await expect(table(page)).toContainText("ZooKeeper, 3 nodes");
   await expect(table(page)).not.toContainText("10.20.30");
 });

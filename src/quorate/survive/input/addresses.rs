@@ -1,0 +1,82 @@
+//! The addresses of imported nodes. They are kept outside the cluster, so that no link or saved file contains them.
+
+use super::Report;
+use super::hosts::{host, is_same};
+use crate::survive::model::Cluster;
+use std::fmt;
+use std::net::Ipv6Addr;
+
+/// One address of a node.
+#[derive(Clone, PartialEq)]
+pub(in crate::survive) struct Address {
+    pub node: String,
+    pub is_arbiter: bool,
+    /// The name under which the node's whole machine is lost.
+    pub machine: String,
+    /// The host, and the port if it is known.
+    pub text: String,
+}
+
+/// Omits the address, because debug output ends up in logs.
+impl fmt::Debug for Address {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Address").field("node", &self.node).finish_non_exhaustive()
+    }
+}
+
+/// The usable addresses that an importer has reported, in the order of the nodes.
+pub(in crate::survive) fn collect(cluster: &Cluster, report: &Report) -> Vec<Address> {
+    let mut all = Vec::new();
+    for node in &cluster.nodes {
+        let site = node.site.filter(|_| report.sites_are_machines);
+        let machine = site.map_or(node.machine(), |site| &cluster.sites[site]);
+        // A password may contain commas, so it is removed before a list is split.
+        let lists = report
+            .addresses
+            .iter()
+            .filter(|own| own.0 == node.name)
+            .filter_map(|own| own.1.rsplit('@').next());
+        for text in lists
+            .flat_map(|list| list.split('?').take(1))
+            .flat_map(|list| list.split(','))
+            .filter_map(authority)
+        {
+            let own = Address {
+                node: node.name.clone(),
+                is_arbiter: node.arbiter,
+                machine: machine.into(),
+                text: text.into(),
+            };
+            if !all.contains(&own) {
+                all.push(own);
+            }
+        }
+    }
+    all
+}
+
+/// The addresses that a user means. There are none if a short host name or a port leaves a choice.
+pub(in crate::survive) fn find<'a>(all: &'a [Address], given: &str) -> Vec<&'a Address> {
+    let mut found: Vec<_> = all.iter().filter(|own| is_same(&own.text, given)).collect();
+    let wanted = port(given);
+    if wanted.is_some() {
+        // The input does not always show the port.
+        let known = wanted.filter(|_| found.iter().any(|own| port(&own.text) == wanted));
+        found.retain(|own| port(&own.text) == known);
+    }
+    let agree = |a: &Address, b: &Address| a.node == b.node || wanted.is_none() && is_same(&a.text, &b.text);
+    if found.iter().all(|a| found.iter().all(|b| agree(a, b))) { found } else { Vec::new() }
+}
+
+/// The host and port of an address or URL, if they are well-formed.
+pub(in crate::survive) fn authority(address: &str) -> Option<&str> {
+    let text = address.trim().rsplit("://").next()?.rsplit('@').next()?.split(['/', '?']).next()?;
+    let name = port(text).and(text.rsplit_once(':')).map_or(text, |(name, _)| name);
+    let is_valid = name.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok()
+        || !name.contains("..") && name.chars().all(|c| c.is_alphanumeric() || "-._".contains(c));
+    (is_valid && !host(text).is_empty()).then_some(text)
+}
+
+pub(in crate::survive) fn port(authority: &str) -> Option<u16> {
+    authority.rsplit_once(':').filter(|_| authority.parse::<Ipv6Addr>().is_err())?.1.parse().ok()
+}

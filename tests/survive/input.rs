@@ -1,0 +1,117 @@
+//! Names, addresses and the commands around pasted output.
+
+use quorate::survive::{answer, import};
+use serde_json::{Value, json};
+
+const ETCD: &str = "1a, started, 10.1.0.1, https://root:secret@10.1.0.1:2380, https://10.1.0.1:2379, false
+2b, started, 10.1.0.2, https://10.1.0.2:2380, https://10.1.0.2:2379, false
+3c, started, 10.1.0.3, https://10.1.0.3:2380, https://10.1.0.3:2379, false
+";
+const ZOO: &str = "server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n";
+
+fn replica_set(hosts: &[&str]) -> String {
+    let members: Vec<_> = hosts.iter().zip(0..).map(|(host, id)| json!({"_id": id, "host": host})).collect();
+    json!({"_id": "rs0", "members": members}).to_string()
+}
+
+fn after(text: &str, name: &str) -> Option<Value> {
+    answer(text, &json!({"steps": [{"lose": [name]}]}).to_string()).ok()
+}
+
+#[test]
+fn a_step_accepts_an_address_unless_it_is_ambiguous() {
+    let text = replica_set(&["10.1.0.1:1", "10.1.0.1:2", "db.east:1", "db.west:1", "[fd00::5]:1"]);
+    for (address, names) in [
+        ("10.1.0.1:2", json!(["mongo-2"])),
+        ("mongodb://root:secret@10.1.0.1:1/admin", json!(["mongo-1"])),
+        ("10.1.0.1", json!(["mongo-1", "mongo-2"])),
+        ("DB.west.", json!(["mongo-4"])),
+        ("fd00::0:5", json!(["mongo-5"])),
+        ("[fd00::5]:1", json!(["mongo-5"])),
+    ] {
+        assert_eq!(after(&text, address).expect(address)["steps"][0]["lose"], names);
+    }
+    for wrong in ["db", "db:1", "10.1.0.1:3", "10.1.0", "10.1.0.10", "db.east..db.west", "10.1.0.1..", ""] {
+        assert_eq!(after(&text, wrong), None, "{wrong}");
+    }
+}
+
+#[test]
+fn an_address_without_a_port_loses_the_sentinels_on_that_machine() {
+    let text = "port 26379\nsentinel announce-ip 10.1.0.2\nsentinel monitor m 10.1.0.1 6379 2
+sentinel known-replica m 10.1.0.2 6379
+sentinel known-sentinel m 10.1.0.1 26379 aa\nsentinel known-sentinel m 10.1.0.1 26380 bb";
+    assert_eq!(after(text, "10.1.0.1").expect("a machine")["writes"], "no");
+    let names = import(text).expect("a cluster").names();
+    assert_eq!(json!(names[0]), json!(["10.1.0.1", ["host-1", "redis-1"]]));
+    assert!(names.iter().any(|(address, _)| address == "10.1.0.1:26380"));
+    assert_ne!(after(text, "10.1.0.1:26380").expect("a sentinel")["writes"], "no");
+    assert_eq!(after(text, "10.1.0.1:6379..").expect("a server")["steps"][0]["lose"], json!(["redis-1.."]));
+}
+
+#[test]
+fn addresses_are_shown_without_credentials_and_only_where_needed() {
+    let shown = answer(ETCD, "").expect("a table");
+    assert!(shown["addresses"]["etcd-1"].to_string().contains("10.1.0.1:2380"));
+    assert!(["secret", "root"].iter().all(|private| !shown.to_string().contains(private)));
+    let imported = import(&replica_set(&["oak.corp:1", "10.1.0.2:1"])).expect("a cluster");
+    assert_eq!(json!(imported.names()), json!([["10.1.0.2", ["mongo-2"]]]));
+}
+
+#[test]
+fn an_invented_name_is_never_a_word_of_the_input() {
+    for (text, name) in [
+        (replica_set(&["mongo-2.east:1", "mongo-2.west:1"]), "mongo-b"),
+        (replica_set(&["Mongo-2:1", "10.1.0.2:1"]), "mongo-b"),
+        (format!("root@etcd-2:~# etcdctl member list\n{ETCD}"), "etcd-b"),
+    ] {
+        assert_eq!(import(&text).expect("a cluster").cluster.nodes[1].name, name);
+    }
+}
+
+#[test]
+fn a_query_without_a_prompt_changes_nothing() {
+    macro_rules! sample {
+        ($name:literal) => {
+            include_str!(concat!("../../src/quorate/survive/import/samples/", $name))
+        };
+    }
+    for (command, output) in [
+        ("pvecm status", sample!("pvecm.out")),
+        ("pve1# corosync-quorumtool -s", sample!("pvecm.out")),
+        ("sudo cat /etc/corosync/corosync.conf", sample!("corosync.conf")),
+        ("ETCDCTL_API=3 etcdctl --endpoints=https://10.1.0.1:2379 member list", ETCD),
+        ("bin/zkCli.sh -server a:2181 config", ZOO),
+        ("consul operator raft list-peers -http-addr=10.1.0.1:8500", sample!("consul.out")),
+        ("mongosh --quiet --eval 'rs.conf()'", sample!("mongo.json")),
+        ("curl -s localhost:26657/genesis", sample!("genesis.json")),
+        ("etcdctl --endpoints=https://a:2379 \\\n --cacert=ca.crt \\\n member list", ETCD),
+        ("$ etcdctl member list \\\n --cacert=ca.crt", ETCD),
+        ("redis-cli -p 26379\nSENTINEL masters", sample!("sentinel.conf")),
+        ("cfg = rs.conf()", sample!("mongosh.out")),
+        ("cat sentinel.conf", sample!("sentinel.conf")),
+        ("patronictl -c /etc/patroni.yml list", sample!("patronictl.out")),
+        (
+            "kafka-topics.sh --bootstrap-server k:9092 --describe --topic dead-letter",
+            sample!("kafka-topics.out"),
+        ),
+    ] {
+        assert_eq!(import(&format!("{command}\n{output}")), import(output), "{command}");
+    }
+}
+
+#[test]
+fn other_lines_are_reported_and_only_some_make_the_answer_uncertain() {
+    for (line, writes) in [
+        ("Connection to 10.1.0.1 closed.", "yes"),
+        ("What if one is down?", "yes"),
+        ("The second server is down.", "depends"),
+        ("zkServer.sh status failed", "depends"),
+        ("zkServer.sh stop; zkServer.sh status", "depends"),
+        ("$ docker stop b", "depends"),
+    ] {
+        let result = after(&format!("{ZOO}{line}"), "a").expect(line);
+        assert_eq!(result["writes"], writes, "{line}");
+        assert!(result["notes"].to_string().contains("Line 4: "), "{line}");
+    }
+}
