@@ -34,7 +34,7 @@ pub fn answer(text: &str, options: &str) -> Result<Value, Refusal> {
 
 /// The text of each assumption that is stored in a cluster and still open.
 #[cfg(feature = "cli")]
-pub(crate) fn assumptions(cluster: &super::Cluster) -> Vec<crate::scenario::Words> {
+pub(crate) fn assumptions(cluster: &super::model::Cluster) -> Vec<crate::scenario::Words> {
     let all = super::model::analysis::Analysis::of(cluster).map(|analysis| analysis.assumptions());
     all.into_iter().flatten().filter(|own| own.id.is_some()).map(|own| own.text).collect()
 }
