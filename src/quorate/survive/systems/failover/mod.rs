@@ -15,10 +15,10 @@ pub(super) use net::Net;
 
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Words, words};
-use crate::survive::model::Loss;
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::finding::{Clause, Tally, Verdict};
+use crate::survive::model::{Cluster, Loss, phrases};
 use serde_json::Value;
 
 /// The system-specific part of the rule.
@@ -28,7 +28,17 @@ pub(super) trait Controller {
     /// As `Rule::sentence`.
     fn sentence(&self) -> Words;
     /// As `Rule::notes`.
-    fn notes(&self) -> Vec<Words>;
+    fn notes(&self) -> Vec<Words> {
+        Vec::new()
+    }
+    /// As `Rule::warnings`.
+    fn warnings(&self, _cluster: &Cluster) -> Vec<Words> {
+        Vec::new()
+    }
+    /// How clients are impaired in a state that accepts writes.
+    fn impairment(&self, _net: &Net, _state: &State) -> Option<Words> {
+        None
+    }
     /// How much a primary loses that has crashed, or is cut off and still runs, in a case with this verdict.
     fn window(&self, is_cut_off: bool, verdict: Verdict) -> Option<Words>;
     /// As `Rule::remedy`.
@@ -119,12 +129,7 @@ pub(super) fn primary_stays(_: Words, Tally { have, all, need }: Tally) -> Words
     if need == 0 {
         return words!("The primary does not change, and it can accept writes without replicas");
     }
-    words!(
-        "The primary does not change. It reaches {have} of {all} replicas and needs {need}",
-        have,
-        all,
-        need
-    )
+    words!("The primary stays. It reaches {have} of {all} replicas and needs {need}", have, all, need)
 }
 
 pub(super) fn no_successor(_: Words, _: Tally) -> Words {
@@ -132,9 +137,7 @@ pub(super) fn no_successor(_: Words, _: Tally) -> Words {
 }
 
 pub(super) fn undetermined(_: Words, _: Tally) -> Words {
-    words!(
-        "Some of the remaining nodes cannot reach each other, so timing decides whether a stable primary is elected"
-    )
+    words!("Some nodes cannot reach each other, so timing decides whether a stable primary is elected")
 }
 
 pub(super) const CONTROLLER_SITES: Fact = Fact {
@@ -147,10 +150,14 @@ pub(super) const CONTROLLER_SITES: Fact = Fact {
     ..Fact::new(
         "controller-sites",
         |_| words!("the sites of the quorum members"),
-        |_| {
-            words!(
-                "Controllers and store members without a site are assumed to run outside the servers' sites. Assign a site to each of them."
-            )
-        },
+        |_| words!("Quorum members without a site are assumed to be outside the servers' sites."),
     )
+};
+
+/// The subject is a setting.
+pub(super) const CONFLICT: Fact = Fact {
+    scope: Scope::Everything,
+    ..Fact::new("conflict", phrases::name, |name| {
+        words!("`{name}` has several values in the input, and the last one is used.", name)
+    })
 };

@@ -8,12 +8,45 @@ use crate::survive::model::damage::Damage;
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Finding, Tally, Verdict};
 use crate::survive::model::rule::Rule;
-use crate::survive::model::{Answer, Attribute, Cluster, Loss, Step, phrases};
+use crate::survive::model::{Answer, Cluster, Loss, Step, phrases};
 use serde_json::Value;
 use std::collections::VecDeque;
 
 fn ambiguous(_: Words, _: Tally) -> Words {
     words!("The result depends on which node wins an election or is promoted")
+}
+
+impl Failover {
+    fn names(&self, nodes: NodeSet) -> Words {
+        phrases::all_of(nodes.iter().map(|id| phrases::name(&self.nodes[id.index()].name)).collect())
+    }
+
+    /// What these steps do to shared machines and to the arbiters' quorum, and what a clean shutdown requires.
+    pub fn side_effects(&self, steps: &[Step]) -> Words {
+        let damage = Damage::of(steps);
+        let (net, named) = (self.net(&damage), [&damage.nodes[..], &damage.isolated].concat());
+        let others: NodeSet =
+            self.taken_by(&named).iter().filter(|id| !named.contains(&id.index())).collect();
+        let shared = (!others.is_empty()).then(|| {
+            words!("Because hosts are shared, this also affects {names}.", names = self.names(others))
+        });
+        let votes = net.arbiters.iter().map(|own| net.votes(own)).max_by_key(|votes| votes.have);
+        let lost = votes.filter(|votes| self.system.has_controller() && votes.all > 1 && !votes.is_met());
+        let quorum = lost.map(|Tally { have, need, .. }| {
+            let names = self.names(net.arbiters);
+            words!(
+                "The quorum of {names} is lost: it needs {need} members and has {have}.",
+                names,
+                need,
+                have
+            )
+        });
+        let drain = self
+            .controller
+            .drain_condition()
+            .filter(|_| steps.last().is_some_and(|step| step.clean) && self.has_failed_over(steps));
+        [shared, quorum, drain].into_iter().flatten().fold(Words::default(), phrases::then)
+    }
 }
 
 impl Rule for Failover {
@@ -34,32 +67,14 @@ impl Rule for Failover {
     }
 
     fn context(&self, _: &Cluster, steps: &[Step]) -> Words {
-        let damage = Damage::of(steps);
-        let (net, named) = (self.net(&damage), [&damage.nodes[..], &damage.isolated].concat());
-        let others = self.taken_by(&named).iter().filter(|id| !named.contains(&id.index()));
-        let names: Vec<Words> = others.map(|id| phrases::name(&self.nodes[id.index()].name)).collect();
-        let shared = (!names.is_empty()).then(|| {
-            words!("Because hosts are shared, this also affects {names}.", names = phrases::all_of(names))
-        });
-        let votes = net.arbiters.iter().map(|own| net.votes(own)).max_by_key(|votes| votes.have);
-        let quorum = votes
-            .filter(|votes| self.system.has_controller() && votes.all > 1 && !votes.is_met())
-            .map(|Tally { have, all, need }| {
-                words!(
-                    "The quorum of {names} is lost: it needs {need} of {all} members and has {have}.",
-                    names = phrases::all_of(
-                        net.arbiters.iter().map(|id| phrases::name(&self.nodes[id.index()].name)).collect()
-                    ),
-                    need,
-                    all,
-                    have
-                )
-            });
-        let drain = self
-            .controller
-            .drain_condition()
-            .filter(|_| steps.last().is_some_and(|step| step.clean) && self.has_failed_over(steps));
-        [shared, quorum, drain].into_iter().flatten().fold(Words::default(), phrases::then)
+        let net = self.net(&Damage::of(steps));
+        let mut writing = self.last(steps).into_iter().filter(|own| own.after.verdict.writes());
+        let impairment = writing.find_map(|own| self.controller.impairment(&net, &own.after));
+        phrases::then(self.side_effects(steps), impairment.unwrap_or_default())
+    }
+
+    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
+        self.controller.warnings(cluster)
     }
 
     fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
@@ -118,10 +133,6 @@ impl Rule for Failover {
 
     fn data_caveat(&self) -> Option<Words> {
         self.controller.data_caveat()
-    }
-
-    fn needs_manual_restart(&self) -> bool {
-        !self.system.has(Attribute::Arbiter)
     }
 
     fn sentence(&self) -> Words {

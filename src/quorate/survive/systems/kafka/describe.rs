@@ -4,7 +4,7 @@
 //! treated like any other replica outside the ISR.
 
 use super::facts;
-use crate::scenario::{Refusal, words};
+use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::Report;
 use crate::survive::input::settings::{is_comment, refuse};
 use crate::survive::input::source::{Line, lines};
@@ -105,13 +105,14 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Vec<Topic<'
     Ok(topics)
 }
 
+fn repeated(line: Line<'_>) -> Words {
+    words!("Line {line}: this replaces an earlier description.", line = line.number)
+}
+
 fn add_header<'a>(topic: &mut Topic<'a>, line: Line<'a>, report: &mut Report) -> Result<(), Refusal> {
     topic.header = Some(line);
     if !std::mem::take(&mut topic.rows).is_empty() {
-        report.notes.push(words!(
-            "Line {line}: this topic is described again, so its earlier description was not used.",
-            line = line.number
-        ));
+        report.notes.push(repeated(line));
     }
     // The values of `cleanup.policy` and of the throttled replicas also contain commas.
     let is_cut = |item: &str| !item.contains(['=', ':']) && !matches!(item, "compact" | "delete");
@@ -138,10 +139,7 @@ fn add_row(topic: &mut Topic<'_>, line: Line<'_>, report: &mut Report) -> Result
     match topic.rows.binary_search_by_key(&row.number, |known| known.number) {
         Ok(index) => {
             topic.rows[index] = row;
-            report.notes.push(words!(
-                "Line {line}: this partition is described again, so its earlier line was not used.",
-                line = line.number
-            ));
+            report.notes.push(repeated(line));
         }
         Err(index) => topic.rows.insert(index, row),
     }

@@ -6,7 +6,7 @@ use crate::scenario::words;
 use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::{Cluster, Member, SITES_MAX, Step, phrases};
-use crate::survive::systems::failover::CONTROLLER_SITES;
+use crate::survive::systems::failover::{CONFLICT, CONTROLLER_SITES};
 use crate::survive::systems::kraft::facts::LAGGING;
 
 pub(super) const ALL: &[Fact] = &[
@@ -28,7 +28,12 @@ pub(super) const ALL: &[Fact] = &[
     CONTROLLER_SITES,
     BROKER_HOSTS,
     RACKS,
+    UNREGISTERED,
 ];
+
+pub(super) const DESCRIBE: &str = "kafka-topics --bootstrap-server HOST:9092 --describe";
+const QUORUM: &str = "kafka-metadata-quorum --bootstrap-server HOST:9092 describe --status";
+const BROKERS: &str = "kafka-broker-api-versions --bootstrap-server HOST:9092";
 
 /// Whether writes are accepted, but not whether they are durable.
 const WRITES: Scope = Scope::When(|_, _| true);
@@ -43,52 +48,28 @@ pub(super) const PRODUCER_ACKS: Fact = Fact {
 };
 
 pub(super) const MINIMUM: Fact = Fact {
+    command: DESCRIBE,
     is_open: |cluster, _| !cluster.options.contains_key(MIN_ISR),
     alternatives: |cluster, _| [2, 3, MIN_ISR_MAX].map(|count| cluster.with_option(MIN_ISR, count)).into(),
-    ..Fact::new(
-        MIN_ISR,
-        |_| phrases::name(MIN_ISR),
-        |_| {
-            words!(
-                "min.insync.replicas is assumed to be 1. Paste the topic's `Configs:` line and a broker's `server.properties`."
-            )
-        },
-    )
+    ..Fact::new(MIN_ISR, |_| phrases::name(MIN_ISR), |_| words!("min.insync.replicas is assumed to be 1."))
 };
 
 pub(super) const ELECTIONS: Fact = Fact {
+    command: DESCRIBE,
     is_open: |cluster, _| !cluster.options.contains_key(UNCLEAN),
     alternatives: |cluster, _| vec![cluster.with_option(UNCLEAN, true)],
     ..Fact::new(
         UNCLEAN,
         |_| words!("unclean elections"),
-        |_| {
-            words!(
-                "Unclean leader elections are assumed to be off. Paste the topic's `Configs:` line and a broker's `server.properties`."
-            )
-        },
+        |_| words!("Unclean leader elections are assumed to be off."),
     )
 };
 
 pub(super) const DEFAULTS: Fact = Fact::new(
     "broker-defaults",
     |_| words!("the brokers' defaults"),
-    |_| {
-        words!(
-            "A setting that is missing from `Configs:` is assumed to have the same value on all servers: the value in the pasted properties, or else Kafka's default."
-        )
-    },
+    |_| words!("Settings missing from `Configs:` are assumed to have the pasted or default value."),
 );
-
-pub(super) const CONFLICT: Fact = Fact {
-    scope: Scope::Everything,
-    ..Fact::new("conflict", phrases::name, |name| {
-        words!(
-            "The input has different values for `{name}`, and the last is assumed to apply. Paste only the value that applies.",
-            name
-        )
-    })
-};
 
 pub(super) const VERSION: Fact = Fact {
     is_open: |cluster, _| {
@@ -98,24 +79,17 @@ pub(super) const VERSION: Fact = Fact {
     ..Fact::new(
         "version",
         |_| words!("the Kafka version"),
-        |_| {
-            words!(
-                "Kafka is assumed to be version 3.7 or later. The version does not matter if you lower min.insync.replicas to the replication factor."
-            )
-        },
+        |_| words!("Kafka is assumed to be version 3.7 or later."),
     )
 };
 
 pub(super) const PARTITIONS: Fact = Fact {
+    command: DESCRIBE,
     scope: Scope::Everything,
     ..Fact::new(
         "other-partitions",
         |_| words!("unlisted partitions"),
-        |_| {
-            words!(
-                "Any unlisted partitions are assumed to be no weaker than the listed ones. Paste the complete output of `kafka-topics --describe`, including the `PartitionCount` line."
-            )
-        },
+        |_| words!("Any unlisted partitions are assumed to be no weaker than the listed ones."),
     )
 };
 
@@ -124,56 +98,53 @@ pub(super) const REASSIGNMENT: Fact = Fact {
     ..Fact::new(
         "reassignment",
         |_| words!("a reassignment in progress"),
-        |_| {
-            words!(
-                "A partition is being reassigned, and is assumed to keep its current ISR. Describe the topic again after the reassignment."
-            )
-        },
+        |_| words!("A partition is being reassigned, and is assumed to keep its current ISR."),
     )
 };
 
 pub(super) const STOPPED: Fact = Fact {
-    is_open: |cluster, _| cluster.nodes.iter().any(|node| !node.started),
+    is_open: |cluster, _| cluster.nodes.iter().any(|node| !node.started && !node.down),
     alternatives: |cluster, _| vec![running_but_lagging(cluster)],
     ..Fact::new(
         "stopped-brokers",
         |_| words!("out-of-sync brokers"),
-        |_| {
-            words!(
-                "A broker that is not in sync for any online partition is assumed to be down. Describe the topic again once the broker has caught up."
-            )
-        },
+        |_| words!("A broker that is fenced, unreachable or in no ISR is assumed to be down."),
+    )
+};
+
+pub(super) const UNREGISTERED: Fact = Fact {
+    command: DESCRIBE,
+    scope: Scope::Everything,
+    ..Fact::new(
+        "unlisted-brokers",
+        |_| words!("which brokers are running"),
+        |_| words!("A broker is missing from the list of live brokers, but is assumed to be running."),
     )
 };
 
 pub(super) const CONTROLLERS: Fact = Fact {
+    command: QUORUM,
     is_open: |cluster, _| arbiters(cluster).len() == 1 && !separate_machines(cluster, true).is_empty(),
     scope: Scope::When(may_lose_quorum),
     ..Fact::new(
         "controllers",
         |_| words!("where the controllers run"),
-        |_| {
-            words!(
-                "The controllers are assumed to share no machine with a broker. Paste `controller.quorum.voters` or the output of `kafka-metadata-quorum describe --status`. For ZooKeeper, paste `zookeeper.connect` or `zoo.cfg`."
-            )
-        },
+        |_| words!("Controllers are assumed to have their own machines. For ZooKeeper, add `zoo.cfg`."),
     )
 };
 
 pub(super) const VOTERS: Fact = Fact {
+    command: QUORUM,
     scope: WRITES,
     ..Fact::new(
         "voters",
         |_| words!("which controllers vote"),
-        |_| {
-            words!(
-                "Every controller is assumed to have joined the quorum as a voter. Paste the output of `kafka-metadata-quorum describe --status`."
-            )
-        },
+        |_| words!("Every controller is assumed to have joined the quorum as a voter."),
     )
 };
 
 pub(super) const ENSEMBLE: Fact = Fact {
+    command: "cat zoo.cfg",
     // One or two addresses may be a load balancer, or a part of the ensemble.
     alternatives: |cluster, _| {
         let mut other = cluster.clone();
@@ -185,61 +156,49 @@ pub(super) const ENSEMBLE: Fact = Fact {
     ..Fact::new(
         "zookeeper-servers",
         |_| words!("the ZooKeeper servers"),
-        |_| {
-            words!(
-                "`zookeeper.connect` is assumed to list exactly the voting ZooKeeper servers. Add a `zoo.cfg` with its `server.N` lines."
-            )
-        },
+        |_| words!("`zookeeper.connect` is assumed to list exactly the voting ZooKeeper servers."),
     )
 };
 
 pub(super) const INTERNAL_TOPICS: Fact = Fact::new(
     "internal-topics",
     |_| words!("the internal topics"),
-    |_| {
-        words!(
-            "An internal topic is configured with fewer than three replicas. Clients are assumed not to need it. If they commit offsets or use transactions, also describe `__consumer_offsets` and `__transaction_state`."
-        )
-    },
+    |_| words!("An undescribed internal topic has under 3 replicas, so its clients may stop sooner."),
 );
 
 pub(super) const CONTROLLER_HOSTS: Fact = Fact {
+    command: BROKERS,
     is_open: |cluster, _| !separate_machines(cluster, true).is_empty(),
     scope: Scope::When(may_lose_quorum),
     ..Fact::new("controller-hosts", CONTROLLERS.name, |_| {
         words!(
-            "Dedicated controllers and ZooKeeper servers are assumed to have their own machines. Paste `controller.quorum.voters` or `zoo.cfg`, and the output of `kafka-broker-api-versions`. Both must use host names, or both IP addresses."
+            "Controllers are assumed to have their own machines. Their addresses are in `controller.quorum.voters` or `zoo.cfg`."
         )
     })
 };
 
-pub(super) const BROKER_HOSTS: Fact = Fact::new(
-    "broker-hosts",
-    |_| words!("where the brokers run"),
-    |_| {
-        words!(
-            "Brokers with unknown addresses are assumed to run on different machines. Paste the output of `kafka-broker-api-versions`."
-        )
-    },
-);
+pub(super) const BROKER_HOSTS: Fact = Fact {
+    command: BROKERS,
+    ..Fact::new(
+        "broker-hosts",
+        |_| words!("where the brokers run"),
+        |_| words!("Brokers with unknown addresses are assumed to run on different machines."),
+    )
+};
 
 pub(super) const RACKS: Fact = Fact {
+    command: BROKERS,
     is_open: |cluster, _| cluster.sites.is_empty(),
     ..Fact::new(
         "racks",
         |_| phrases::name("broker.rack"),
-        |_| {
-            words!(
-                "Rack failures are not analysed. That requires the `broker.rack` of every broker, and at most {SITES_MAX} racks. Paste the output of `kafka-broker-api-versions`.",
-                SITES_MAX
-            )
-        },
+        |_| words!("Racks are ignored, because one is unknown or there are over {SITES_MAX}.", SITES_MAX),
     )
 };
 
 fn running_but_lagging(cluster: &Cluster) -> Cluster {
     let mut other = cluster.clone();
-    for node in other.nodes.iter_mut().filter(|node| !node.started) {
+    for node in other.nodes.iter_mut().filter(|node| !node.started && !node.down) {
         node.started = true;
         for own in other.partitions.iter_mut().filter(|own| own.replicas.contains(&node.name)) {
             own.lagging.push(node.name.clone());

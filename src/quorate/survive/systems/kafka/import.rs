@@ -1,7 +1,7 @@
 //! Builds a cluster from topic descriptions, and any properties and controller lists that were pasted with them.
 
 use super::describe::{self, Topic};
-use super::rule::{ACKS, MIN_ISR, UNCLEAN};
+use super::rule::{ACKS, INTERNAL, MIN_ISR, UNCLEAN};
 use super::servers::{self, Server};
 use super::{NODES_MAX, ensemble, facts};
 use crate::scenario::{DOCUMENT_MAX, Refusal, words};
@@ -11,6 +11,7 @@ use crate::survive::input::{Report, names};
 use crate::survive::model::facts::{UNUSED, UNUSED_FOR_FAILOVER};
 use crate::survive::model::partitions::{PARTITIONS_MAX, Partition};
 use crate::survive::model::{Cluster, System};
+use crate::survive::systems::failover::CONFLICT;
 use crate::survive::systems::kraft::import::{self as kraft, Voter};
 use crate::survive::systems::kraft::properties::{self, Property};
 use serde_json::{Map, Value};
@@ -64,10 +65,20 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
             words!("{count} nodes", count = listed + controllers),
         ));
     }
-    known.extend(servers::registered(text, report));
+    let live = servers::registered(text, report);
+    stopped.extend(live.iter().filter(|own| own.is_down).filter_map(|own| own.id));
+    let is_missing = |id: &u64| !stopped.contains(id) && live.iter().all(|own| own.id != Some(*id));
+    if !live.is_empty() && brokers.iter().any(is_missing) {
+        report.assume(&facts::UNREGISTERED, "");
+    }
+    known.extend(live);
     let mut cluster = servers::cluster(&brokers, &voters, &ensemble, &known, report);
     for (node, id) in cluster.nodes.iter_mut().zip(brokers.iter().chain(voters.iter().map(|(id, _)| id))) {
         node.started = !stopped.contains(id);
+        // A single controller stands for a whole quorum, which must be running.
+        if node.arbiter && voters.len() > 1 {
+            kraft::apply_lag(node, *id, report);
+        }
     }
     cluster.complete_failover();
     cluster.options = general_settings(&properties, report)?;
@@ -175,7 +186,7 @@ fn general_settings(properties: &[Property<'_>], report: &mut Report) -> Result<
         } else if let Some(value) = setting(*line, name, value)?
             && settings.insert(name.into(), value.clone()).is_some_and(|before| before != value)
         {
-            report.assume(&facts::CONFLICT, name);
+            report.assume(&CONFLICT, name);
         }
     }
     Ok(settings)
@@ -237,14 +248,11 @@ fn partitions(
         // The dots in a topic's name do not separate a host from its domain.
         let dotless = topic.name.replace('.', "-");
         let is_public = names::public(&dotless) == Some(dotless);
+        let is_internal = INTERNAL.contains(&topic.name);
         for row in &topic.rows {
-            let lagging: Vec<String> = row
-                .replicas
-                .iter()
-                .filter(|id| node(id).started && !row.isr.contains(id))
-                .map(name)
-                .collect();
-            if seen.insert(format!("{:?}", (&row.replicas, row.leader, &lagging, options))) {
+            let is_lagging = |id: &&u64| node(id).started && !row.isr.contains(id);
+            let lagging: Vec<String> = row.replicas.iter().filter(is_lagging).map(name).collect();
+            if seen.insert(format!("{:?}", (&row.replicas, row.leader, &lagging, options, is_internal))) {
                 all.push(Partition {
                     topic: if is_public { topic.name.to_owned() } else { format!("topic-{}", index + 1) },
                     number: row.number,

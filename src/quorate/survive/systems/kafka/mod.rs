@@ -15,7 +15,7 @@ mod topic;
 
 use super::Descriptor;
 use super::failover::Failover;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile};
@@ -38,7 +38,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         has_partitions: true,
         nodes_max: NODES_MAX,
         facts: facts::ALL,
-        ..Profile::new("kafka", "Kafka", Design::Failover, new_rule, recovery)
+        health: facts::DESCRIBE,
+        guide: "https://cwiki.apache.org/confluence/display/KAFKA/KIP-460%3A+Admin+Leader+Election+RPC",
+        ..Profile::new("kafka", "Kafka", Design::Failover, new_rule)
     },
     formats: &[Format {
         is_part: import::is_part,
@@ -62,10 +64,4 @@ fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
         true => Box::new(Failover::new(cluster, rule::Kafka::new)?),
         false => Box::new(topic::Topics::new(cluster)?),
     })
-}
-
-fn recovery() -> Words {
-    words!(
-        "If no in-sync replica can be restarted and the controllers have a quorum, `kafka-leader-election.sh --election-type unclean` elects another replica. Records that this replica lacks are lost permanently. See https://cwiki.apache.org/confluence/display/KAFKA/KIP-460%3A+Admin+Leader+Election+RPC"
-    )
 }

@@ -3,6 +3,7 @@
 //! The controller elects the first live member of the ISR, and only the controller can change the ISR. A leader that is
 //! cut off from the controller does not learn that it has been replaced.
 
+use super::facts::INTERNAL_TOPICS;
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Place, Refusal, Words, words};
 use crate::survive::model::durability::Remedy;
@@ -16,6 +17,8 @@ pub(super) const ACKS: &str = "acks";
 pub(super) const MIN_ISR: &str = "min.insync.replicas";
 pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
 pub(super) const MIN_ISR_MAX: u32 = 100;
+/// The coordinators that write to these topics wait for the whole ISR, whatever the producers' `acks`.
+pub(super) const INTERNAL: [&str; 3] = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
 /// The replicas and settings of a partition.
 #[derive(Clone)]
@@ -49,6 +52,9 @@ impl Kafka {
         let mut settings =
             Cluster { options: cluster.options.clone(), ..Cluster::new(cluster.system, Vec::new()) };
         settings.options.extend(partition.options.clone());
+        if INTERNAL.contains(&partition.topic.as_str()) {
+            settings.options.insert(ACKS.into(), "all".into());
+        }
         let order = partition.replicas.iter().filter_map(id).collect();
         let own =
             Self::on(cluster, order, partition.lagging.iter().filter_map(id).collect(), &Options(&settings))?;
@@ -101,7 +107,7 @@ impl Kafka {
             lost_with: None,
             verdict: Verdict::Writes,
             tally: Tally::default(),
-            clause: leader_stays,
+            clause: isr_size,
         }
     }
 
@@ -128,9 +134,7 @@ pub(super) fn remedy(partitions: &[Kafka]) -> Option<Remedy> {
     }
     if partitions.iter().any(|own| own.is_unclean) {
         options.push((UNCLEAN, false.into()));
-        effects.push(words!(
-            "A partition that loses its whole ISR stays offline instead of electing an out-of-date replica."
-        ));
+        effects.push(words!("A partition that loses its whole ISR then stays offline."));
     }
     Some(Remedy { options, effect: effects.into_iter().reduce(phrases::then)? })
 }
@@ -141,22 +145,12 @@ pub(super) fn power_failure() -> Words {
     )
 }
 
-fn leader_stays(_: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "The leader does not change. The ISR has {have} of {all} replicas, and a write needs {need}",
-        have,
-        all,
-        need
-    )
+fn isr_size(_: Words, Tally { have, all, need }: Tally) -> Words {
+    words!("The ISR has {have} of {all} replicas, and a write needs {need}", have, all, need)
 }
 
-fn elected(_: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "The controller elects a new leader. The ISR has {have} of {all} replicas, and a write needs {need}",
-        have,
-        all,
-        need
-    )
+fn elected(who: Words, tally: Tally) -> Words {
+    phrases::then(words!("The controller elects a new leader."), isr_size(who, tally))
 }
 
 fn unfenced(_: Words, _: Tally) -> Words {
@@ -164,11 +158,7 @@ fn unfenced(_: Words, _: Tally) -> Words {
 }
 
 fn cannot_shrink(_: Words, Tally { have, all, .. }: Tally) -> Words {
-    words!(
-        "The leader can reach {have} of {all} in-sync replicas, including itself, and cannot shrink the ISR without the controller",
-        have,
-        all
-    )
+    words!("Only {have} of {all} in-sync replicas respond, and no controller can shrink the ISR", have, all)
 }
 
 fn no_leader(_: Words, _: Tally) -> Words {
@@ -188,14 +178,14 @@ impl Controller for Kafka {
         let followers = |leader: NodeId| net.replicas(leader).and(live).and(self.isr);
         if live.contains(old) {
             let in_sync = followers(old);
-            return State { in_sync, ..before.stays(self.copies(in_sync), leader_stays) };
+            return State { in_sync, ..before.stays(self.copies(in_sync), isr_size) };
         }
         let unclean = || self.preferred(live).filter(|_| self.is_unclean);
         let Some(new) = self.preferred(live.and(isr)).or_else(unclean) else {
             let reached = tally(1 + net.replicas(old).and(isr).len(), 1 + isr.len(), 1 + isr.len());
             return match net.up.contains(old) {
                 true if self.waits() && !reached.is_met() => before.stays(reached, cannot_shrink),
-                true => before.stays(self.copies(isr), leader_stays),
+                true => before.stays(self.copies(isr), isr_size),
                 false => before.with(Verdict::Stops, tally(0, 1 + isr.len(), 1), no_leader),
             };
         };
@@ -208,15 +198,29 @@ impl Controller for Kafka {
         State { in_sync: followers(new), lost_with, ..state }
     }
 
+    /// The high watermark waits for the whole ISR, and stops below its minimum (`Partition.maybeIncrementLeaderHW`).
+    fn impairment(&self, net: &Net, state: &State) -> Option<Words> {
+        let is_stalled = 1 + state.in_sync.len() < self.min_isr as usize
+            || !state.in_sync.minus(net.reach(state.primary)).is_empty();
+        is_stalled.then(|| {
+            words!("With acks=1, records are accepted, but consumers cannot read them until replicas return.")
+        })
+    }
+
+    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
+        let internal = cluster.assumptions.iter().filter(|id| *id == INTERNAL_TOPICS.id);
+        let unread = (!self.waits() && self.min_isr > 1).then(|| {
+            words!("With acks=1, consumers see no new records while the ISR is below min.insync.replicas.")
+        });
+        internal.map(|_| (INTERNAL_TOPICS.assumption)("")).chain(unread).collect()
+    }
+
     fn data_caveat(&self) -> Option<Words> {
         if self.is_unclean {
-            return Some(words!(
-                "Unclean elections are on. No failure in the table triggers one, but if the whole ISR fails, the controller can elect an out-of-date replica and lose acknowledged writes. With unclean.leader.election.enable=false, the partition stays offline instead."
-            ));
+            return Some(words!("Unclean elections are on, so losing a whole ISR can lose writes."));
         }
-        (self.waits() && self.min_isr == 1 && self.order.len() > 2).then(|| {
-            words!("No failure in the table loses an acknowledged write, unless you force a recovery or all copies are destroyed. However, with min.insync.replicas=1, the leader may have the only copy. A value of 2 prevents this, but stops writes while only one replica is in sync.")
-        })
+        (self.waits() && self.min_isr == 1 && self.order.len() > 2)
+            .then(|| words!("With min.insync.replicas=1, the leader may have the only copy of a write."))
     }
 
     fn sentence(&self) -> Words {
@@ -225,7 +229,7 @@ impl Controller for Kafka {
                 "With acks=all, Kafka acknowledges a write once all in-sync replicas (the ISR) have it. The minimum ISR size is {need}.",
                 need = self.min_isr
             ),
-            false => words!("With acks=1, Kafka acknowledges a write when the leader has it."),
+            false => words!("With acks=1, a write needs only the leader. Internal topics use acks=all."),
         }
     }
 

@@ -17,6 +17,8 @@ use std::collections::BTreeSet;
 pub(super) struct Server {
     pub id: Option<u64>,
     pub is_controller: bool,
+    pub is_down: bool,
+    /// Its addresses, with or without ports.
     hosts: Vec<String>,
     rack: Option<String>,
 }
@@ -31,9 +33,10 @@ impl Server {
     }
 }
 
-/// The host of a listener, unless every machine has that address.
+/// The address of a listener, unless every machine has that address.
 fn host(listener: &str) -> Option<String> {
-    Some(hosts::host(listener.trim())).filter(|host| !host.is_empty() && kind(host) != Kind::Local)
+    let address = listener.trim().rsplit("://").next()?;
+    (!hosts::host(address).is_empty() && kind(address) != Kind::Local).then(|| address.into())
 }
 
 /// Reads each `server.properties`. In concatenated files, a repeated property starts the next file.
@@ -67,15 +70,22 @@ pub(super) fn registered(text: &str, report: &mut Report) -> Vec<Server> {
             all.push(Server {
                 id: id.parse().ok(),
                 is_controller: false,
+                is_down: ["isFenced: true", "-> ERROR"].iter().any(|sign| line.text.contains(sign)),
                 hosts: host(address).into_iter().collect(),
                 rack,
             });
             report.account(line);
-        } else if line.text.contains("[usable:") || line.text.contains("): UNSUPPORTED") {
+        } else if is_api(line.text) {
             report.account(line);
         }
     }
     all
+}
+
+/// Whether a line gives the versions of an API, as in `Fetch(1): 4 to 17` or `UNKNOWN(68): 0`.
+fn is_api(text: &str) -> bool {
+    let api = text.split_once("):").and_then(|(api, _)| api.split_once('('));
+    api.is_some_and(|(name, key)| name.chars().all(char::is_alphanumeric) && key.parse::<u16>().is_ok())
 }
 
 /// Builds a cluster of the brokers, in the given order, followed by the controllers or the ZooKeeper servers.
@@ -87,7 +97,6 @@ pub(super) fn cluster(
     report: &mut Report,
 ) -> Cluster {
     let ids: Vec<u64> = brokers.iter().copied().chain(voters.iter().map(|(id, _)| *id)).collect();
-    let (mut cluster, mut servers) = (Cluster::new(System::Kafka, Vec::new()), Vec::<Server>::new());
     let are_small = ids.iter().all(|id| *id <= PUBLIC_ID_MAX);
     let kafka = ids.iter().copied().enumerate().map(|(index, id)| {
         let sources = || known.iter().filter(|own| own.id == Some(id));
@@ -98,6 +107,7 @@ pub(super) fn cluster(
         let server = Server {
             id: Some(id),
             is_controller: index >= brokers.len(),
+            is_down: false,
             hosts: listed.chain(sources().flat_map(|own| own.hosts.clone())).collect(),
             rack: sources().find_map(|own| own.rack.clone()),
         };
@@ -110,12 +120,8 @@ pub(super) fn cluster(
         let hosts = Vec::from_iter((!host.is_empty()).then(|| host.clone()));
         (format!("zookeeper-{number}"), Server { is_controller: true, hosts, ..Server::default() })
     });
-    for (name, server) in kafka.chain(zookeeper) {
-        let neighbour = servers.iter().position(|other| other.shares_machine(&server));
-        let host = neighbour.map(|node| cluster.nodes[node].machine().to_owned()).unwrap_or_default();
-        cluster.nodes.push(Member { arbiter: server.is_controller, host, ..Member::new(name) });
-        servers.push(server);
-    }
+    let (numbered, servers): (Vec<_>, Vec<_>) = kafka.chain(zookeeper).unzip();
+    let mut cluster = Cluster::new(System::Kafka, nodes(&numbered, &servers, known, report));
     // A name and an IP address may refer to the same machine.
     let all_have =
         |wanted: &Kind| servers.iter().all(|own| own.hosts.iter().any(|host| kind(host) == *wanted));
@@ -138,6 +144,28 @@ pub(super) fn cluster(
         }
     }
     cluster
+}
+
+/// Kafka's tools refer to servers by ID, so the numbered names are used unless one of them is another node's host name.
+fn nodes(numbered: &[String], servers: &[Server], known: &[Server], report: &mut Report) -> Vec<Member> {
+    let neighbour =
+        |index: usize| servers[..index].iter().position(|own| own.shares_machine(&servers[index]));
+    let host = |index: usize| {
+        servers[index].hosts.first().filter(|_| neighbour(index).is_none()).map_or("", String::as_str)
+    };
+    let is_misleading = numbered.iter().enumerate().any(|(index, name)| {
+        let mut all = servers.iter().chain(known).flat_map(|own| &own.hosts);
+        all.any(|own| hosts::is_same(own, name)) && !hosts::is_same(host(index), name)
+    });
+    let wish = |index| Member::new(if is_misleading { host(index) } else { &numbered[index] });
+    let mut nodes: Vec<_> = (0..servers.len()).map(wish).collect();
+    names::assign(&mut nodes, |index| report.invent(&numbered[index]));
+    for (index, server) in servers.iter().enumerate() {
+        nodes[index].arbiter = server.is_controller;
+        nodes[index].host = neighbour(index).map(|node| nodes[node].machine().into()).unwrap_or_default();
+        report.address(&nodes[index].name, &server.hosts.join(","));
+    }
+    nodes
 }
 
 /// Turns racks into sites if every broker has one. Returns whether it did.

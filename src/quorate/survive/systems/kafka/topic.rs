@@ -32,7 +32,7 @@ pub(super) fn weakest_partition(cluster: &Cluster, steps: &[Step]) -> Result<Wea
 }
 
 /// The effect of some steps on all partitions, which are identified by index.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 struct Impact {
     weakest: usize,
     finding: Finding,
@@ -40,6 +40,8 @@ struct Impact {
     losing: Option<(usize, NodeId, NodeSet)>,
     /// A partition with no running replica.
     without_copy: Option<usize>,
+    /// The impairment of any partition that accepts writes.
+    impairment: Option<Words>,
     has_failed_over: bool,
     /// Whether each partition that may stop still has a leader that reaches its running replicas.
     keeps_leaders: bool,
@@ -125,7 +127,7 @@ impl Topics {
     fn impact(&self, steps: &[Step]) -> Impact {
         let mut latest = self.latest.borrow_mut();
         latest.take_if(|(known, _)| known != steps);
-        latest.get_or_insert_with(|| (steps.to_vec(), self.compute(steps))).1
+        latest.get_or_insert_with(|| (steps.to_vec(), self.compute(steps))).1.clone()
     }
 
     fn compute(&self, steps: &[Step]) -> Impact {
@@ -137,6 +139,7 @@ impl Topics {
             finding: Finding::stops(Tally::default(), ambiguous),
             losing: None,
             without_copy: None,
+            impairment: None,
             has_failed_over: false,
             keeps_leaders: true,
         };
@@ -150,6 +153,9 @@ impl Topics {
                     worst = *state;
                 }
                 may_write |= state.verdict.writes();
+                if state.verdict.writes() && impact.impairment.is_none() {
+                    impact.impairment = partition.impairment(net, state);
+                }
                 impact.losing = impact.losing.or(state.lost_with.map(|followers| (index, *old, followers)));
                 impact.has_failed_over |= Some(state.primary) != partition.leader;
                 impact.keeps_leaders &= state.verdict.writes()
@@ -162,8 +168,9 @@ impl Topics {
                 (worst.verdict, worst.clause) = (Verdict::Undetermined, ambiguous);
             }
             impact.without_copy = impact.without_copy.or(running.is_empty().then_some(index));
-            let rank =
-                (worst.verdict, partition.leader.is_some(), worst.lost_with.is_none(), worst.tally.margin());
+            // With acks=1, the minimum is not in the tally, but it still matters to consumers.
+            let spare = worst.tally.margin() + partition.need() as i128 - i128::from(partition.min_isr);
+            let rank = (worst.verdict, partition.leader.is_some(), worst.lost_with.is_none(), spare);
             if lowest.is_none_or(|lowest| rank < lowest) {
                 (lowest, impact.weakest) = (Some(rank), index);
                 // If several partitions lose a write, report the one that is simulated.
@@ -207,14 +214,20 @@ impl Rule for Topics {
         self.impact(steps).finding
     }
 
-    fn context(&self, cluster: &Cluster, steps: &[Step]) -> Words {
+    fn context(&self, _: &Cluster, steps: &[Step]) -> Words {
         let impact = self.impact(steps);
         let gone = impact
             .without_copy
             .filter(|index| *index != impact.weakest)
             .map(|index| words!("No replica of {partition} is running.", partition = self.name(index)));
         let weakest = words!("The worst case is {partition}.", partition = self.name(impact.weakest));
-        gone.into_iter().chain([weakest]).fold(self.base.context(cluster, steps), phrases::then)
+        let impairment = impact.impairment.filter(|_| impact.finding.verdict.writes());
+        gone.into_iter().chain(impairment).chain([weakest]).fold(self.base.side_effects(steps), phrases::then)
+    }
+
+    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
+        let strictest = self.partitions.iter().max_by_key(|own| (!own.waits(), own.min_isr));
+        strictest.map(|own| own.warnings(cluster)).unwrap_or_default()
     }
 
     /// Crashes stop writes if a partition has too few replicas left, or needs a controller quorum that has been lost.
@@ -235,8 +248,8 @@ impl Rule for Topics {
     }
 
     fn sentence(&self) -> Words {
-        let first = &self.partitions[0];
-        match self.partitions.iter().all(|own| own.need() == first.need()) {
+        let first = self.partitions.iter().find(|own| !own.waits()).unwrap_or(&self.partitions[0]);
+        match !first.waits() || self.partitions.iter().all(|own| own.need() == first.need()) {
             true => first.sentence(),
             false => words!(
                 "With acks=all, Kafka acknowledges a write once all in-sync replicas (the ISR) have it. Each topic has its own minimum ISR size."
@@ -249,9 +262,7 @@ impl Rule for Topics {
         let unlisted = Kafka::new(cluster).map(|own| own.assumptions()).unwrap_or_default();
         let mut all = self.base.assumptions(cluster);
         all.retain(|text| !unlisted.contains(text));
-        all.extend(
-            self.partitions.iter().find(|own| own.is_capped).map(Kafka::assumptions).unwrap_or_default(),
-        );
+        all.extend(self.partitions.iter().flat_map(Kafka::assumptions).take(1));
         if cluster.partitions.iter().any(|own| !own.lagging.is_empty()) {
             all.push(words!("Replicas that are outside the ISR are assumed not to catch up."));
         }
@@ -259,13 +270,9 @@ impl Rule for Topics {
     }
 
     fn notes(&self, _: &Cluster) -> Vec<Words> {
-        let offline = self.partitions.iter().position(|own| own.leader.is_none()).map(|index| {
-            words!("There is no leader for {partition}. Restart the broker that was its last in-sync replica, and then describe the topic again.", partition = self.name(index))
-        });
-        let scope = words!(
-            "Each result is for the worst affected partition. Other partitions may still accept writes."
-        );
-        offline.into_iter().chain([scope, power_failure()]).collect()
+        let scope =
+            words!("Each result is for the worst affected partition. Others may still accept writes.");
+        vec![scope, power_failure()]
     }
 
     fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
@@ -276,10 +283,8 @@ impl Rule for Topics {
     fn window(&self, steps: &[Step]) -> Option<Words> {
         let (index, ..) = self.impact(steps).losing?;
         let place = words!("This can happen in {partition}.", partition = self.name(index));
-        Some(phrases::then(
-            place,
-            self.partitions[index].window(false, Verdict::FailsOver).unwrap_or_default(),
-        ))
+        let cause = self.partitions[index].window(false, Verdict::FailsOver);
+        Some(cause.into_iter().fold(place, phrases::then))
     }
 
     fn remedy(&self) -> Option<Remedy> {
@@ -295,11 +300,8 @@ impl Rule for Topics {
     }
 
     fn data_caveat(&self) -> Option<Words> {
-        self.partitions
-            .iter()
-            .filter(|own| own.is_unclean)
-            .chain(&self.partitions)
-            .find_map(Kafka::data_caveat)
+        let unclean = self.partitions.iter().filter(|own| own.is_unclean);
+        unclean.chain(&self.partitions).find_map(Kafka::data_caveat)
     }
 
     fn keeps_primary(&self, steps: &[Step]) -> bool {

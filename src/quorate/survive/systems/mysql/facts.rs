@@ -1,19 +1,21 @@
 //! What pasted MySQL settings and output may leave unknown.
 
-use super::PREFIX;
 use super::rule::MySql;
-use super::{COUNT, ENABLED, TIMEOUT};
+use super::{COUNT, ENABLED, PREFIX, TIMEOUT};
 use crate::model::NodeId;
 use crate::scenario::{Words, words};
 use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, Member, Step, phrases};
-use crate::survive::systems::failover::Failover;
+use crate::survive::systems::failover::{self, Failover};
 use serde_json::Value;
 
 /// The number of replicas up to which every choice of semi-synchronous replicas is tried.
 pub(super) const COMBINED_MAX: usize = 6;
+
+pub(super) const STATUS: &str =
+    "SHOW REPLICAS; SHOW VARIABLES LIKE 'rpl_semi%'; SHOW STATUS LIKE 'rpl_semi%';";
 
 pub(super) const ALL: &[Fact] = &[
     REPLICA_COUNT,
@@ -29,6 +31,7 @@ pub(super) const ALL: &[Fact] = &[
 
 /// The subject is the number of replicas that are known to exist.
 pub(super) const REPLICA_COUNT: Fact = Fact {
+    command: STATUS,
     alternatives: |cluster, known| {
         let mut more = cluster.clone();
         more.nodes.push(Member { nosync: known != "0", ..Member::new("unlisted") });
@@ -42,15 +45,12 @@ pub(super) const REPLICA_COUNT: Fact = Fact {
     ..Fact::new(
         "replica-count",
         |_| words!("the number of replicas"),
-        |_| {
-            words!(
-                "The number of replicas is a guess. Paste the source’s output for `SHOW REPLICAS` or `SHOW SLAVE HOSTS`."
-            )
-        },
+        |_| words!("The number of replicas is a guess."),
     )
 };
 
 pub(super) const SEMI_SYNC_REPLICAS: Fact = Fact {
+    command: STATUS,
     is_open: |cluster, _| cluster.options.get(ENABLED).is_none_or(|is_on| *is_on == true),
     alternatives: |cluster, _| {
         let count = cluster.options.get(COUNT).and_then(Value::as_u64).unwrap_or(1);
@@ -59,11 +59,7 @@ pub(super) const SEMI_SYNC_REPLICAS: Fact = Fact {
     ..Fact::new(
         "semi-sync-replicas",
         |_| words!("the number of semi-synchronous replicas"),
-        |_| {
-            words!(
-                "All replicas are assumed to be semi-synchronous. Paste the source’s output for `SHOW STATUS LIKE 'Rpl_semi_sync%'`."
-            )
-        },
+        |_| words!("All replicas are assumed to be semi-synchronous."),
     )
 };
 
@@ -74,29 +70,23 @@ pub(super) const ASYNC_REPLICAS: Fact = Fact {
     ..Fact::new(
         "async-replicas",
         |_| words!("which replicas are asynchronous"),
-        |_| {
-            words!(
-                "Some replicas are asynchronous, and they are assumed to be the last in the list. Check `Rpl_semi_sync_replica_status` on each replica. Then set `nosync` in the cluster file and remove this assumption."
-            )
-        },
+        |_| words!("The asynchronous replicas (`nosync`) are assumed to be the last in the list."),
     )
 };
 
-pub(super) const FALLEN_BACK: Fact = Fact {
+/// Only stored documents have this assumption, because the importer rejects such a source.
+const FALLEN_BACK: Fact = Fact {
     alternatives: |cluster, _| vec![cluster.with_option(ENABLED, false)],
     ..Fact::new(
         "semi-sync-off",
         |_| words!("whether semi-synchronous replication resumes"),
-        |_| {
-            words!(
-                "The source has fallen back to asynchronous replication, so a failover now can lose commits. Semi-synchronous replicas, if any, are assumed to catch up first. Paste the status again when `Rpl_semi_sync_source_status` is ON."
-            )
-        },
+        |_| words!("The source has fallen back to asynchronous replication, and is assumed to recover."),
     )
 };
 
 /// The subject is the name of a variable without [`PREFIX`].
 pub(super) const VARIABLE: Fact = Fact {
+    command: STATUS,
     is_open: |cluster, name| !cluster.options.contains_key(&format!("{PREFIX}{name}")),
     alternatives: |cluster, name| {
         let name = format!("{PREFIX}{name}");
@@ -109,40 +99,22 @@ pub(super) const VARIABLE: Fact = Fact {
         vec![cluster.with_option(&name, value)]
     },
     ..Fact::new("variable", variable, |name| {
-        words!(
-            "`{name}` is assumed to have its default value. Paste the source’s output for `SHOW VARIABLES LIKE 'rpl_semi_sync%'`.",
-            name = variable(name)
-        )
+        words!("`{name}` is assumed to have its default value.", name = variable(name))
     })
 };
 
 /// The subject is the name of a variable without [`PREFIX`].
-pub(super) const CONFLICT: Fact = Fact {
-    scope: Scope::Everything,
-    ..Fact::new("conflict", variable, |name| {
-        words!(
-            "`{name}` has several values in the input, and the last one is used. Paste only the source’s current values.",
-            name = variable(name)
-        )
-    })
-};
+pub(super) const CONFLICT: Fact = Fact { name: variable, ..failover::CONFLICT };
 
 /// The subject is a variable that delays writing commits to disk.
 pub(super) const FLUSH: Fact = Fact::new("delayed-flush", phrases::name, |name| {
-    words!(
-        "`{name}` is not 1, so a server that loses power can lose its latest commits. A crashed source is assumed to be replaced by a replica, and not restarted as the source.",
-        name
-    )
+    words!("`{name}` is not 1, so a source that restarts after a power failure can lose commits.", name)
 });
 
 pub(super) const HOSTS: Fact = Fact::new(
     "separate-hosts",
     |_| words!("the servers’ hosts"),
-    |_| {
-        words!(
-            "The input is assumed to come from the source. Servers are assumed to run on separate machines unless they report the same host."
-        )
-    },
+    |_| words!("The input is assumed to come from the source, and each machine to have one address."),
 );
 
 fn variable(name: &str) -> Words {
@@ -155,12 +127,9 @@ fn with_semi_sync(cluster: &Cluster, count: usize) -> Vec<Cluster> {
         .filter(|set| set.count_ones() as usize == count);
     sets.map(|set| {
         let mut other = cluster.clone();
-        other
-            .nodes
-            .iter_mut()
-            .skip(1)
-            .enumerate()
-            .for_each(|(index, node)| node.nosync = set >> index & 1 == 0);
+        for (index, node) in other.nodes.iter_mut().skip(1).enumerate() {
+            node.nosync = set >> index & 1 == 0;
+        }
         other
     })
     .collect()
@@ -172,11 +141,7 @@ pub(super) const NEW_SOURCE: Fact = Fact {
     ..Fact::new(
         "new-source",
         |_| words!("the new source's settings"),
-        |_| {
-            words!(
-                "A promoted replica is assumed not to use the source's settings. If it does, its commits block unless it has enough semi-synchronous replicas."
-            )
-        },
+        |_| words!("A promoted replica is assumed to commit without waiting for other replicas."),
     )
 };
 

@@ -3,12 +3,11 @@
 //! Output may be a table, tab-separated or vertical (`\G`).
 
 use super::{COUNT, ENABLED, PREFIX, TIMEOUT, WAIT_NO_REPLICA, WAIT_POINT, WAIT_POINTS, facts};
-use crate::scenario::{Refusal, words};
-use crate::survive::input::Report;
-use crate::survive::input::hosts;
+use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::settings::{refuse, switch};
 use crate::survive::input::source::{Line, lines, whole};
-use crate::survive::model::facts::{UNUSED, UNUSED_FOR_DATA};
+use crate::survive::input::{Report, hosts};
+use crate::survive::model::facts::{LAST_LIST, UNUSED, UNUSED_FOR_DATA};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Map, Value};
 
@@ -21,6 +20,8 @@ const HARMLESS: &str = "rpl_ server_ source_id replica_uuid replica_parallel rep
     bind_address mysqlx log_ binlog_ relay_log gtid_ enforce_gtid sync_ innodb_ plugin_ max_ character_set \
     collation default_ sql_mode ssl_ slow_query long_query expire_logs key_buffer table_ thread_ skip_ report_ \
     read_only super_read_only version";
+/// The prefixes of the statistics that follow [`PREFIX`].
+const COUNTERS: &str = "net_ no_t tx_ yes_tx timefunc wait_pos wait_sessions get_ack request_ack";
 /// The prefixes of filters, which keep commits from reaching a replica.
 const FILTERS: [&str; 5] =
     ["binlog_do_db", "binlog_ignore_db", "replicate_do", "replicate_ignore", "replicate_wild"];
@@ -59,8 +60,12 @@ pub(super) fn is_part(text: &str) -> bool {
 #[derive(Default)]
 struct Seen {
     values: Map<String, Value>,
-    /// The server ID and the host of each replica, if the input lists them. A host may be empty.
-    replicas: Option<Vec<(String, String)>>,
+    /// Each list of replicas, with their server IDs and hosts. A host may be empty.
+    lists: Vec<Vec<(String, String)>>,
+    /// Whether the next replica belongs to the last list.
+    is_list_open: bool,
+    /// The server ID of each replica's source.
+    source_ids: Vec<String>,
     source_hosts: Vec<String>,
     /// Whether absent variables have their defaults.
     is_complete: bool,
@@ -85,24 +90,23 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
                     .contains(&group);
             }
             ["show", what, ..] => {
+                seen.is_list_open = false;
                 lists_replicas =
                     what.starts_with("replicas") || words.iter().any(|own| own.starts_with("hosts"));
             }
-            ["empty", "set", ..] if lists_replicas => seen.replicas = Some(Vec::new()),
-            ["server_id", "host", ..] => lists_replicas = true,
-            []
-            | ["variable_name", "value"]
-            | [_, "row" | "rows", "in", "set", ..]
-            | [_, _, "row", _]
-            | ["query", "ok", ..]
-            | ["empty", "set", ..] => {}
+            ["empty", "set", ..] => seen.lists.extend(std::mem::take(&mut lists_replicas).then(Vec::new)),
+            [_, "row" | "rows", "in", "set", ..] => lists_replicas = false,
+            ["server_id", "host", ..] => (lists_replicas, seen.is_list_open) = (true, false),
+            [_, number, "row", _] => seen.is_list_open &= number != "1.",
+            [] | ["variable_name", "value"] | ["query", "ok", ..] => {}
             [id, host, _, ..] if lists_replicas && is_number(id) => {
-                seen.replica(id, if is_number(host) { "" } else { host })
+                // Without `report_host`, the host column is empty.
+                seen.replica(id, if is_number(host) { "" } else { host });
+                let source = words[1..].iter().filter(|word| is_number(word)).skip(1).last();
+                seen.source_ids.extend(source.map(|id| (*id).into()));
             }
             ["variable_name:" | "server_id:", value] => label = value.into(),
-            ["host:", ref host @ ..] if is_number(&label) => {
-                seen.replica(&label, host.first().unwrap_or(&""))
-            }
+            ["host:", ref host @ ..] if is_number(&label) => seen.replica(&label, &host.concat()),
             ["set", ref rest @ ..] => {
                 let rest: Vec<_> = rest.iter().filter(|word| !["global", "persist"].contains(word)).collect();
                 let mut is_used = true;
@@ -136,13 +140,22 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     }
     // An included file may set any variable.
     seen.is_complete &= !text.contains("!include") || text.contains("_trace_level");
-    Ok(seen.cluster(report))
+    // Without the plugin, the server lists none of its variables.
+    seen.is_complete |= text.contains(facts::STATUS) && text.contains("Empty set");
+    seen.cluster(report)
+}
+
+fn degraded(found: Words) -> Refusal {
+    whole(words!("from one source with working replication"), found)
 }
 
 impl Seen {
     fn replica(&mut self, id: &str, host: &str) {
-        let list = self.replicas.get_or_insert_default();
-        if list.len() < LISTED_MAX && list.iter().all(|own| own.0 != id) {
+        self.lists.extend((!std::mem::replace(&mut self.is_list_open, true)).then(Vec::new));
+        if let Some(list) = self.lists.last_mut()
+            && list.len() < LISTED_MAX
+            && list.iter().all(|own| own.0 != id)
+        {
             list.push((id.into(), host.into()));
         }
     }
@@ -206,7 +219,11 @@ impl Seen {
             ("sync_binlog" | "innodb_flush_log_at_trx_commit", Some(value)) if value != "1" => {
                 report.assume(&facts::FLUSH, name)
             }
-            ("hostname" | "report_host", Some(host)) => self.source_hosts.push(host.into()),
+            ("replica_io_running:" | "replica_sql_running:", Some("no" | "connecting")) => {
+                return Err(degraded(words!("a replica that has stopped replicating")));
+            }
+            ("source_id:", Some(id)) => self.source_ids.push(id.into()),
+            ("hostname" | "report_host", Some(host)) if host != "null" => self.source_hosts.push(host.into()),
             // Only a full listing has this variable. Older servers lack some of the others.
             ("rpl_semi_sync_source_trace_level", _) => self.is_complete |= self.values.contains_key(TIMEOUT),
             ("wsrep_cluster_address" | "group_replication_group_name", Some(_)) => {
@@ -221,37 +238,29 @@ impl Seen {
             _ => match FILTERS.iter().find(|filter| name.starts_with(**filter)) {
                 Some(filter) => text.into_iter().for_each(|_| report.assume(&UNUSED_FOR_DATA, filter)),
                 None => {
-                    let is_counter = |rest: &str| {
-                        [
-                            "net_",
-                            "no_t",
-                            "tx_",
-                            "yes_tx",
-                            "timefunc",
-                            "wait_pos",
-                            "wait_sessions",
-                            "get_ack",
-                            "request_ack",
-                        ]
-                        .iter()
-                        .any(|own| rest.starts_with(own))
-                    };
-                    return Ok(name
-                        .strip_prefix(PREFIX)
-                        .map_or_else(|| HARMLESS.split(' ').any(|own| name.starts_with(own)), is_counter));
+                    let (list, name) =
+                        name.strip_prefix(PREFIX).map_or((HARMLESS, name), |rest| (COUNTERS, rest));
+                    return Ok(list.split(' ').any(|own| name.starts_with(own)));
                 }
             },
         }
         Ok(true)
     }
 
-    fn cluster(mut self, report: &mut Report) -> Cluster {
+    fn cluster(mut self, report: &mut Report) -> Result<Cluster, Refusal> {
+        if self.source_ids.iter().any(|id| *id != self.source_ids[0]) {
+            return Err(degraded(words!("replicas of several sources")));
+        }
+        let listed = self.lists.pop();
+        if self.lists.iter().any(|list| Some(list) != listed.as_ref()) {
+            report.assume(&LAST_LIST, "");
+        }
         let size = |value: &Value| value.as_u64().map(|count| (count as usize).min(LISTED_MAX));
         let clients = self.values.remove(CLIENTS).as_ref().and_then(size);
         match self.values.remove(STATUS).and_then(|status| status.as_bool()) {
             Some(true) => self.values.extend([(ENABLED.into(), true.into())]),
             Some(false) if self.values.get(ENABLED).is_some_and(|is_on| *is_on == true) => {
-                report.assume(&facts::FALLEN_BACK, "")
+                return Err(degraded(words!("a source that has fallen back to asynchronous replication")));
             }
             Some(false) | None => {}
         }
@@ -265,7 +274,9 @@ impl Seen {
             }
         }
         let known = clients.unwrap_or(0);
-        let count = match &self.replicas {
+        let count = match &listed {
+            // After the list has changed, the number of clients may be out of date.
+            Some(list) if !self.lists.is_empty() => list.len(),
             Some(list) => list.len().max(known),
             None => {
                 report.assume(&facts::REPLICA_COUNT, &known.to_string());
@@ -284,22 +295,33 @@ impl Seen {
         }
         report.assume(&facts::HOSTS, "");
         report.assume(&facts::NEW_SOURCE, "");
-        let node = |index: usize| Member {
-            nosync: clients.is_some_and(|clients| index > clients),
-            ..Member::new(format!("db-{}", index + 1))
+        let mut nodes = self.servers(&listed.unwrap_or_default(), count, report);
+        nodes.iter_mut().skip(1 + clients.unwrap_or(count)).for_each(|node| node.nosync = true);
+        Ok(Cluster { options: self.values, ..Cluster::new(System::MySql, nodes) })
+    }
+
+    /// The source and `count` replicas. The first server on each machine is named after it.
+    fn servers(&self, listed: &[(String, String)], count: usize, report: &mut Report) -> Vec<Member> {
+        // With the files of several servers, it is unknown which host is the source's.
+        let is_only = |host: &&String| {
+            self.source_hosts
+                .iter()
+                .all(|own| hosts::is_same(own, host) || hosts::kind(own) != hosts::kind(host))
         };
-        let (mut nodes, listed): (Vec<_>, _) =
-            ((0..=count).map(node).collect(), self.replicas.unwrap_or_default());
-        for (index, (_, host)) in listed.iter().enumerate().filter(|(_, own)| !own.1.is_empty()) {
-            let is_local = self.source_hosts.iter().any(|own| hosts::is_same(own, host))
-                || hosts::kind(host) == hosts::Kind::Local;
-            let first = if is_local {
-                Some(0)
-            } else {
-                listed[..index].iter().position(|own| hosts::is_same(&own.1, host)).map(|own| own + 1)
-            };
-            nodes[index + 1].host = first.map(|first| nodes[first].name.clone()).unwrap_or_default();
+        let mut addresses = vec![self.source_hosts.first().filter(is_only).map_or("", String::as_str)];
+        addresses.extend((0..count).map(|index| listed.get(index).map_or("", |own| &own.1)));
+        let neighbour = |index: usize| {
+            let is_same = |own: &str| hosts::is_same(own, addresses[index]);
+            let is_local = is_same("localhost") || self.source_hosts.iter().any(|own| is_same(own));
+            addresses[..index].iter().position(|own| is_local || is_same(own))
+        };
+        let mut nodes: Vec<_> =
+            (0..=count).map(|index| Member::new(neighbour(index).map_or(addresses[index], |_| ""))).collect();
+        report.name_nodes(&mut nodes, "db");
+        for (index, address) in addresses.iter().enumerate() {
+            report.address(&nodes[index].name, address);
+            nodes[index].host = neighbour(index).map(|first| nodes[first].name.clone()).unwrap_or_default();
         }
-        Cluster { options: self.values, ..Cluster::new(System::MySql, nodes) }
+        nodes
     }
 }

@@ -11,7 +11,7 @@ mod tests;
 
 use super::Descriptor;
 use super::failover::Failover;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Design, Profile};
@@ -46,7 +46,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             ("rpl_semi_sync_master_wait_no_slave", WAIT_NO_REPLICA),
             ("rpl_semi_sync_master_wait_point", WAIT_POINT),
         ],
-        ..Profile::new("mysql-semisync", "MySQL", Design::Failover, new_rule, recovery)
+        health: "SHOW REPLICAS",
+        guide: "https://dev.mysql.com/doc/refman/8.4/en/replication-solutions-switch.html",
+        ..Profile::new("mysql-semisync", "MySQL", Design::Failover, new_rule)
     },
     formats: &[Format {
         is_part: import::is_part,
@@ -59,10 +61,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(Failover::new(cluster, rule::MySql::new)?))
-}
-
-fn recovery() -> Words {
-    words!(
-        "If the source is permanently lost, run `STOP REPLICA IO_THREAD` on each replica that returns, and wait until it has applied its relay log. Then promote one replica, and point the others to it with `CHANGE REPLICATION SOURCE TO`. Transactions that the new source did not receive are lost. See https://dev.mysql.com/doc/refman/8.4/en/replication-solutions-switch.html"
-    )
 }

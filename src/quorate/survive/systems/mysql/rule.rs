@@ -1,6 +1,7 @@
 //! MySQL with semi-synchronous replication. It has no automatic failover, so an operator is assumed to promote the most
 //! advanced replica when none reaches the source.
 
+use super::facts::FLUSH;
 use super::{COUNT, ENABLED, TIMEOUT, WAIT_NO_REPLICA, WAIT_POINT};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, Words, words};
@@ -12,6 +13,7 @@ use crate::survive::systems::failover::{Controller, Net, State, first, no_succes
 
 /// A timeout of an hour or more is treated as infinite.
 const NEVER_MS: u32 = 3_600_000;
+const DEFAULT_TIMEOUT_MS: u32 = 10_000;
 
 pub(super) struct MySql {
     /// The replicas that a commit waits for; 0 without semi-synchronous replication.
@@ -20,6 +22,8 @@ pub(super) struct MySql {
     pub timeout_ms: Option<u32>,
     /// Whether the source keeps waiting when too few replicas are connected.
     waits_alone: bool,
+    /// How long commits then wait, even if that counts as infinite.
+    wait_ms: u32,
     waits_after_commit: bool,
     /// The servers that acknowledge commits when they are replicas.
     semi_sync: NodeSet,
@@ -29,12 +33,13 @@ impl MySql {
     pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
         let options = Options(cluster);
         let count = options.number(COUNT, 1, 1, 100)?;
-        let timeout_ms = options.number(TIMEOUT, 10_000, 0, u32::MAX)?;
+        let timeout_ms = options.number(TIMEOUT, DEFAULT_TIMEOUT_MS, 0, u32::MAX)?;
         let waits_alone = options.choice(WAIT_NO_REPLICA)? == "ON";
         Ok(Self {
             count: count * u32::from(options.flag(ENABLED)?),
             timeout_ms: (timeout_ms < NEVER_MS || !waits_alone).then_some(timeout_ms),
             waits_alone,
+            wait_ms: timeout_ms * u32::from(waits_alone),
             waits_after_commit: options.choice(WAIT_POINT)? == "AFTER_COMMIT",
             semi_sync: NodeId::all(cluster.nodes.len())
                 .filter(|id| !cluster.nodes[id.index()].nosync)
@@ -43,13 +48,16 @@ impl MySql {
     }
 }
 
-fn acknowledged(_: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "Asynchronous replicas do not acknowledge commits, so the source gets acknowledgements from {have} of {all} replicas and needs {need}",
-        have,
-        all,
-        need
-    )
+fn duration(ms: u32) -> Words {
+    match ms {
+        120_000.. => words!("{count} min", count = ms.div_ceil(60_000)),
+        1_000.. => words!("{count} s", count = ms.div_ceil(1_000)),
+        _ => words!("{ms} ms", ms),
+    }
+}
+
+fn acknowledged(_: Words, Tally { have, need, .. }: Tally) -> Words {
+    words!("Commits wait for semi-synchronous replicas ({need} needed, {have} reachable)", have, need)
 }
 
 fn promoted(_: Words, _: Tally) -> Words {
@@ -94,36 +102,44 @@ impl Controller for MySql {
     }
 
     fn sentence(&self) -> Words {
-        match (self.count, self.timeout_ms) {
-            (0, _) => words!("MySQL acknowledges a commit before any replica has it."),
-            (count, Some(ms)) if !self.waits_alone => words!(
-                "MySQL waits up to {ms} ms for a commit to reach {count} of the replicas, but does not wait if too few are connected.",
-                ms,
-                count
-            ),
-            (count, Some(ms)) => words!(
-                "MySQL acknowledges a commit once it reaches {count} of the replicas, or after a timeout of {ms} ms.",
-                count,
-                ms
-            ),
-            (count, None) => words!(
-                "MySQL acknowledges a commit once it reaches {count} of the replicas. A timeout of an hour or more is treated as infinite.",
-                count
-            ),
+        if self.count == 0 {
+            return words!("MySQL acknowledges a commit before any replica has it.");
         }
+        let limit = match self.timeout_ms {
+            None => words!("A timeout of an hour or more is treated as infinite."),
+            Some(ms) if self.waits_alone => words!("It stops waiting after {time}.", time = duration(ms)),
+            Some(_) => words!("It stops waiting after a timeout, or if too few are connected."),
+        };
+        words!(
+            "MySQL waits for a commit to reach {count} of the replicas. {limit}",
+            count = self.count,
+            limit
+        )
     }
 
     fn drains(&self) -> bool {
         false
     }
 
-    fn notes(&self) -> Vec<Words> {
-        let note = || {
-            words!(
-                "With AFTER_COMMIT, other clients can read a transaction before any replica has it. A failover can therefore lose data that was already read."
-            )
-        };
-        (self.waits_after_commit && self.count > 0).then(note).into_iter().collect()
+    fn impairment(&self, _: &Net, state: &State) -> Option<Words> {
+        let is_short = !state.is_promoted && state.in_sync.and(self.semi_sync).len() < self.count as usize;
+        (is_short && self.wait_ms > 0)
+            .then(|| words!("Commits wait {time}, then become asynchronous.", time = duration(self.wait_ms)))
+    }
+
+    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
+        let flushes =
+            cluster.assumptions.iter().filter_map(|id| id.strip_prefix(FLUSH.id)?.strip_prefix(':'));
+        let mut all: Vec<_> = flushes.map(FLUSH.assumption).collect();
+        // The largest value is the usual way to disable the timeout.
+        if self.count > 0 && (DEFAULT_TIMEOUT_MS + 1..u32::MAX).contains(&self.wait_ms) {
+            let time = duration(self.wait_ms);
+            all.push(words!("With too few replicas, `{TIMEOUT}` blocks commits for {time}.", TIMEOUT, time));
+        }
+        if self.count > 0 && self.waits_after_commit {
+            all.push(words!("With AFTER_COMMIT, a failover can lose data that clients have already read."));
+        }
+        all
     }
 
     fn assumptions(&self) -> Vec<Words> {
@@ -135,14 +151,9 @@ impl Controller for MySql {
     fn window(&self, is_cut_off: bool, _: Verdict) -> Option<Words> {
         let ms = self.timeout_ms.filter(|_| is_cut_off && self.count > 0)?;
         if !self.waits_alone {
-            return Some(words!(
-                "Once the old source detects that its replicas have disconnected, it acknowledges commits without them."
-            ));
+            return Some(words!("The old source acknowledges commits once its replicas have disconnected."));
         }
-        Some(words!(
-            "After {ms} ms (rpl_semi_sync_source_timeout), the old source acknowledges commits without any replica. Clients receive no warning.",
-            ms
-        ))
+        Some(words!("After {ms} ms, the old source silently acknowledges commits without any replica.", ms))
     }
 
     fn remedy(&self) -> Option<Remedy> {
@@ -150,9 +161,7 @@ impl Controller for MySql {
         let timeout = self.timeout_ms.filter(|ms| *ms < NEVER_MS).map(|_| (TIMEOUT, u32::MAX.into()));
         let waits = (!self.waits_alone).then(|| (WAIT_NO_REPLICA, "ON".into()));
         let options: Vec<_> = enabled.into_iter().chain(timeout).chain(waits).collect();
-        let effect = words!(
-            "The source then acknowledges a commit only after a replica has it. Commits block unless enough replicas are connected with rpl_semi_sync_replica_enabled."
-        );
+        let effect = words!("Commits then block until enough semi-synchronous replicas have them.");
         (!options.is_empty()).then_some(Remedy { options, effect })
     }
 }

@@ -22,10 +22,10 @@ fn all_output_formats_give_the_same_cluster() {
     assert!(!format!("{batch:?}").contains("10.1"));
     for text in [
         "| Variable_name | Value |\n+---+---+\n| rpl_semi_sync_source_enabled | ON |\n1 row in set (0.00 sec)\n\
-         mysql> SHOW REPLICAS;\n| Server_Id | Host | Port | Source_Id |\n| 2 | | 3306 | 1 |\n| 3 | b | 3306 | 1 |\n\
+         mysql> SHOW REPLICAS;\n| Server_Id | Host | Port | Source_Id |\n| 2 | | 3306 | 1 |\n| 3 | 10.1.0.3 | 3306 | 1 |\n\
          2 rows in set (0.00 sec)",
         "*** 1. row ***\nVariable_name: rpl_semi_sync_source_enabled\n Value: ON\n*** 1. row ***\nServer_Id: 2\n\
-         Host:\nPort: 3306\n*** 2. row ***\nServer_Id: 3\nHost: b\nPort: 3306",
+         Host:\nPort: 3306\n*** 2. row ***\nServer_Id: 3\nHost: 10.1.0.3\nPort: 3306",
     ] {
         assert_eq!(import(text), batch, "{text}");
     }
@@ -40,7 +40,6 @@ fn only_semi_synchronous_replicas_protect_commits() {
         (2, "", "db-1,db-2", "depends yes"),
         (1, "", "db-3", "depends no"),
         (0, "SET GLOBAL rpl_semi_sync_master_timeout = 1000;", "db-1", "yes yes"),
-        (2, "Rpl_semi_sync_master_status OFF", "db-1", "yes depends"),
         (2, "rpl_semi_sync_master_wait_no_slave OFF", "db-1..", "yes yes"),
         (
             2,

@@ -26,61 +26,50 @@ pub(super) const ALL: &[Fact] = &[
     SEPARATE_HOSTS,
 ];
 
+const STATUS: &str = "patronictl list; patronictl show-config";
+const STORE: &str = "etcdctl member list -w json";
+
 pub(super) const MEMBERS: Fact = Fact {
+    command: STATUS,
     alternatives: with_other_primary,
     scope: Scope::Everything,
     ..Fact::new(
         "members",
         |_| words!("the member list"),
-        |_| {
-            words!(
-                "The cluster is assumed to have one server for each `patroni.yml`, with the first as the primary. Add the output of `patronictl list`."
-            )
-        },
+        |_| words!("Each `patroni.yml` is assumed to be one server, and the first to be the primary."),
     )
 };
 
 pub(super) const SETTING: Fact = Fact {
+    command: STATUS,
     is_open: |cluster, name| !cluster.options.contains_key(name),
     alternatives: with_other_values,
     ..Fact::new("setting", phrases::name, |name| {
-        words!(
-            "`{name}` is assumed to have its default value. Add the unfiltered output of `patronictl show-config`, including the prompt and the command.",
-            name
-        )
+        words!("`{name}` is assumed to have its default value.", name)
     })
 };
 
 pub(super) const INITIAL_SETTING: Fact = Fact {
+    command: STATUS,
     alternatives: with_other_values,
     ..Fact::new("initial-setting", phrases::name, |name| {
-        words!(
-            "`{name}` was read from `bootstrap.dcs`, which applies only when the cluster is created, and is assumed to be unchanged. Add the output of `patronictl show-config`.",
-            name
-        )
+        words!("`{name}` is assumed to still have its initial value from `bootstrap.dcs`.", name)
     })
 };
 
 pub(super) const LOCAL_SETTINGS: Fact = Fact::new(
     "local-settings",
     |_| words!("the servers' local settings"),
-    |_| {
-        words!(
-            "All servers are assumed to use the pasted settings, without further local overrides. To check this, add each server's `patroni.yml`."
-        )
-    },
+    |_| words!("It is assumed that no other `patroni.yml` overrides the pasted settings."),
 );
 
 pub(super) const SYNC_STANDBYS: Fact = Fact {
+    command: STATUS,
     scope: Scope::Everything,
     ..Fact::new(
         "sync-standbys",
         |_| words!("the synchronous standbys"),
-        |_| {
-            words!(
-                "The roles in the member list do not match the synchronous replication settings. Patroni is assumed to have applied the settings since then. Paste the output of `patronictl list` and `patronictl show-config` again."
-            )
-        },
+        |_| words!("The listed roles contradict the synchronous settings, which are assumed to apply."),
     )
 };
 
@@ -93,68 +82,49 @@ pub(super) const LAG: Fact = Fact {
     ..Fact::new(
         "lag",
         |name| words!("the lag of {name}", name),
-        |name| {
-            words!(
-                "The lag of {name} is assumed to be within `maximum_lag_on_failover`. The member list does not show it precisely enough, so check `pg_stat_replication`.",
-                name
-            )
-        },
+        |name| words!("The lag of {name} is assumed to be within `maximum_lag_on_failover`.", name),
     )
 };
 
 const STREAMING_ID: &str = "streaming";
 
 pub(super) const STREAMING: Fact = Fact {
-    alternatives: without_doubtful_standbys,
+    alternatives: |cluster, _| [false, true].map(|streams| with_doubtful_standbys(cluster, streams)).into(),
     ..Fact::new(
         STREAMING_ID,
         |name| words!("whether {name} is streaming", name),
-        |name| {
-            words!(
-                "{name} is assumed to stream from the primary, but its state, timeline or tags suggest otherwise. Check `pg_stat_replication` on the primary.",
-                name
-            )
-        },
+        |name| words!("{name} may not stream from the primary, given its state, timeline or tags.", name),
     )
 };
 
 pub(super) const STORE_HOSTS: Fact = Fact {
+    command: STORE,
     is_open: |cluster, _| !unplaced(cluster).is_empty(),
     scope: Scope::When(may_lose_store),
     ..Fact::new(
         "store-hosts",
         |_| words!("the store's hosts"),
-        |_| {
-            words!(
-                "The store is assumed to share no host with a database. Add the output of `etcdctl member list`, with the same kind of addresses as in `patronictl list`, or set the `host` of each store member. If the store is Kubernetes or Consul and runs on separate hosts, confirm this assumption."
-            )
-        },
+        |_| words!("Store members without a `host` are assumed to share no machine with a database."),
     )
 };
 
 pub(super) const STORE_MEMBERS: Fact = Fact {
+    command: STORE,
     alternatives: with_larger_store,
     ..Fact::new(
         "store-members",
         |_| words!("the store's members"),
-        |_| {
-            words!(
-                "The store addresses in `patroni.yml` are assumed to be all of its voting members, and not proxies. For etcd, add the output of `etcdctl member list`."
-            )
-        },
+        |_| words!("The store addresses in `patroni.yml` are assumed to be exactly its voters."),
     )
 };
 
 pub(super) const STORE_VOTERS: Fact = Fact {
+    command: STORE,
     scope: Scope::Everything,
     ..Fact::new(
         "store-voters",
         |_| words!("the store's voters"),
-        |_| {
-            words!(
-                "The listed etcd members are assumed to be the voters of this cluster's store. Paste one unedited output of `etcdctl member list -w json`."
-            )
-        },
+        |_| words!("The listed etcd members are assumed to be the voters of this cluster's store."),
     )
 };
 
@@ -166,23 +136,14 @@ pub(super) const SERVER_HOST: Fact = Fact {
     ..Fact::new(
         "server-host",
         |name| words!("the host of {name}", name),
-        |name| {
-            words!(
-                "The address of {name} cannot be compared with that of the primary. It is assumed not to share a host with another database. Set its `host` to confirm or change this.",
-                name
-            )
-        },
+        |name| words!("{name} is assumed to have its own machine. Otherwise, set its `host`.", name),
     )
 };
 
 pub(super) const SEPARATE_HOSTS: Fact = Fact::new(
     "separate-hosts",
     |_| words!("shared hosts"),
-    |_| {
-        words!(
-            "Different addresses are assumed to belong to different machines. If nodes share a machine, give them the same `host`."
-        )
-    },
+    |_| words!("Different addresses are assumed to belong to different machines."),
 );
 
 fn servers(cluster: &Cluster) -> Vec<usize> {
@@ -246,15 +207,16 @@ fn with_other_values(cluster: &Cluster, name: &str) -> Vec<Cluster> {
         .collect()
 }
 
-/// The cluster without all standbys that may not be streaming, because one cause often affects several.
-fn without_doubtful_standbys(cluster: &Cluster, _: &str) -> Vec<Cluster> {
+/// The cluster if all or none of the doubtful standbys are streaming, because one cause often affects several.
+fn with_doubtful_standbys(cluster: &Cluster, streams: bool) -> Cluster {
     let mut other = cluster.clone();
     let primary = cluster.nodes.iter().position(|node| node.started && !node.arbiter);
     let names = cluster.assumptions.iter().filter_map(|id| id.strip_prefix(STREAMING_ID)?.strip_prefix(':'));
     for node in names.flat_map(|name| servers_named(cluster, name)).filter(|node| Some(*node) != primary) {
-        (other.nodes[node].started, other.nodes[node].sync) = (false, false);
+        other.nodes[node].started = streams;
+        other.nodes[node].sync &= streams;
     }
-    vec![other]
+    other
 }
 
 /// The cluster if its primary and a standby are among the servers that the input does not mention.

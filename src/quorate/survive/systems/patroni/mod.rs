@@ -11,7 +11,7 @@ mod standbys;
 
 use super::Descriptor;
 use super::failover::Failover;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile};
@@ -46,7 +46,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ],
         facts: facts::ALL,
         nodes_max: 16,
-        ..Profile::new("postgresql-patroni", "Patroni", Design::Failover, new_rule, recovery)
+        health: "patronictl list",
+        guide: "https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-failover",
+        ..Profile::new("postgresql-patroni", "Patroni", Design::Failover, new_rule)
     },
     formats: &[Format {
         is_part: import::is_part,
@@ -77,10 +79,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(Failover::new(cluster, rule::Patroni::new)?))
-}
-
-fn recovery() -> Words {
-    words!(
-        "If the primary is permanently lost and the store is available, `patronictl failover` can promote a standby, even an asynchronous one. Commits that this standby has not received are lost. See https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-failover"
-    )
 }

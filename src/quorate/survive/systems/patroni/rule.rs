@@ -264,16 +264,11 @@ impl Controller for Patroni {
         let commits = if !self.waits() {
             words!("Commits do not wait for a standby.")
         } else if self.mode == "off" {
-            words!(
-                "Commits wait for {count} of the standbys in synchronous_standby_names.",
-                count = self.named_count
-            )
+            words!("Commits wait for {count} of synchronous_standby_names.", count = self.named_count)
         } else if self.is_strict {
             words!("Commits always wait for at least one standby.")
         } else {
-            words!(
-                "Commits wait for synchronous standbys. If none is left, commits have a single copy, because synchronous_mode_strict is off."
-            )
+            words!("Commits wait for a standby. If none is left, commits have a single copy.")
         };
         phrases::then(lease, commits)
     }
@@ -291,24 +286,14 @@ impl Controller for Patroni {
             notes.push(words!("With failsafe_mode enabled, the primary keeps accepting writes while the store is unavailable, provided that it reaches every other member."));
         }
         if self.mode == "on" && !self.sync.is_empty() {
-            notes.push(words!(
-                "The results apply to the current synchronous standbys. Patroni may choose others later."
-            ));
-        }
-        if !self.lagging.is_empty() {
-            notes.push(words!(
-                "A standby whose lag exceeds maximum_lag_on_failover cannot be promoted until it catches up."
-            ));
+            notes.push(words!("Patroni may choose other synchronous standbys later."));
         }
         notes
     }
 
     fn window(&self, is_cut_off: bool, _: Verdict) -> Option<Words> {
         Some(match is_cut_off {
-            true => words!(
-                "The old primary continues for up to {ttl} s (ttl), until Patroni demotes it.",
-                ttl = self.ttl_s
-            ),
+            true => words!("The old primary continues for up to {ttl} s (ttl).", ttl = self.ttl_s),
             false => words!(
                 "The new primary may be missing up to {bytes} bytes (maximum_lag_on_failover), plus everything written since the lease was last renewed.",
                 bytes = self.max_lag_bytes
@@ -325,9 +310,8 @@ impl Controller for Patroni {
         let mode = (self.mode == "off").then(|| ("synchronous_mode", "on".into()));
         let commit = ["local", "off"].contains(&self.commit).then(|| ("synchronous_commit", "on".into()));
         let options: Vec<_> = mode.into_iter().chain(commit).collect();
-        let effect = words!(
-            "Commits then wait for a synchronous standby, and Patroni promotes only a standby that has every acknowledged commit."
-        );
+        let effect =
+            words!("Commits then wait for a synchronous standby, and only that one can be promoted.");
         (!options.is_empty()).then_some(Remedy { options, effect })
     }
 }

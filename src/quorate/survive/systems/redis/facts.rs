@@ -6,6 +6,9 @@ use crate::survive::model::{Cluster, Member, phrases};
 
 pub(super) const MIN_REPLICAS: &str = "min-replicas-to-write";
 
+/// Prints what a sentinel knows about the primary, the replicas and the other sentinels.
+pub(super) const STATUS: &str = r"printf 'SENTINEL %s NAME\n' master replicas sentinels | redis-cli -p 26379";
+
 pub(super) const ALL: &[Fact] = &[
     REPLICA_COUNT,
     SENTINEL_COUNT,
@@ -20,9 +23,24 @@ pub(super) const ALL: &[Fact] = &[
     DISCONNECTED,
     ACCESS,
     UNIFORM,
+    RUNNING,
 ];
 
+/// A sentinel never forgets a replica or another sentinel, so its file and its counts include retired ones.
+/// The subject is empty if only sentinels are in doubt.
+pub(super) const RUNNING: Fact = Fact {
+    alternatives: |cluster, subject| without_a_replica(cluster, !subject.is_empty()),
+    command: STATUS,
+    scope: Scope::Failovers,
+    ..Fact::new(
+        "running",
+        |_| words!("which members are running"),
+        |_| words!("All members are assumed to be running, although sentinels also list retired ones."),
+    )
+};
+
 pub(super) const REPLICA_COUNT: Fact = Fact {
+    command: STATUS,
     alternatives: |cluster, _| {
         let replicas = replicas(cluster, "");
         let fewer = changed(cluster, replicas.get(1..).unwrap_or_default(), &|node| node.started = false);
@@ -31,65 +49,58 @@ pub(super) const REPLICA_COUNT: Fact = Fact {
     ..Fact::new(
         "replica-count",
         |_| words!("the number of replicas"),
-        |_| words!("The number of replicas is a guess. Paste the output of `SENTINEL replicas <name>`."),
+        |_| words!("The number of replicas is a guess."),
     )
 };
 
 pub(super) const SENTINEL_COUNT: Fact = Fact {
+    command: STATUS,
     alternatives: |cluster, _| vec![with_two_more(cluster, true)],
     scope: Scope::Failovers,
     ..Fact::new(
         "sentinel-count",
         |_| words!("the number of sentinels"),
-        |_| words!("The number of sentinels is a guess. Paste the output of `SENTINEL masters`."),
+        |_| words!("The number of sentinels is a guess."),
     )
 };
 
 /// The subject is a sentinel, or empty for all sentinels.
 pub(super) const SENTINEL_HOST: Fact = Fact {
+    command: STATUS,
     alternatives: |cluster, name| at_each_site(cluster, &sentinels(cluster, name)),
     ..Fact::new(
         "sentinel-host",
         |name| match name {
-            "" => words!("the sentinels’ hosts"),
-            _ => words!("the host of {name}", name),
+            "" => words!("the sentinels’ hosts (ask two sentinels)"),
+            _ => words!("the host of {name} (ask another sentinel)", name),
         },
         |name| match name {
-            "" => words!(
-                "The input does not show which sentinels share a host with a server, so their placement is a guess. Paste the current `sentinel.conf` of two sentinels, and use either host names or IP addresses throughout."
-            ),
-            _ => words!(
-                "The host of {name} is a guess, because a sentinel does not list itself. Also paste another sentinel’s `sentinel.conf`, or its output for `SENTINEL sentinels <name>`.",
-                name
-            ),
+            "" => words!("The sentinels’ hosts are a guess. Ask two sentinels; do not mix names and IPs."),
+            _ => words!("The host of {name} is a guess, because only other sentinels list it.", name),
         },
     )
 };
 
 pub(super) const SERVER_HOSTS: Fact = Fact {
+    command: STATUS,
     alternatives: |cluster, _| at_each_site(cluster, &replicas(cluster, "")),
     ..Fact::new(
         "server-hosts",
         |_| words!("the servers’ hosts"),
-        |_| {
-            words!(
-                "Some server addresses are missing, so their hosts are a guess. Paste the output of `SENTINEL replicas <name>`."
-            )
-        },
+        |_| words!("Some server addresses are missing, so their hosts are a guess."),
     )
 };
 
 /// The subject is a replica, or empty for all replicas.
 pub(super) const PRIORITY: Fact = Fact {
+    command: STATUS,
     is_open: |cluster, name| {
         name.is_empty() || replicas(cluster, name).iter().any(|own| cluster.nodes[*own].priority == 1.0)
     },
     alternatives: |cluster, name| {
         let priorities: &[f64] = if name.is_empty() { &[0.0] } else { &[0.0, 100.0] };
-        priorities
-            .iter()
-            .map(|own| changed(cluster, &replicas(cluster, name), &|node| node.priority = *own))
-            .collect()
+        let nodes = replicas(cluster, name);
+        priorities.iter().map(|own| changed(cluster, &nodes, &|node| node.priority = *own)).collect()
     },
     ..Fact::new(
         "replica-priority",
@@ -98,18 +109,14 @@ pub(super) const PRIORITY: Fact = Fact {
             _ => words!("the replica-priority of {name}", name),
         },
         |name| match name {
-            "" => words!(
-                "The input does not establish each replica’s `replica-priority`. Unknown priorities are assumed to be 100, but a replica with 0 is never promoted. Paste the output of `SENTINEL replicas <name>`."
-            ),
-            _ => words!(
-                "The `replica-priority` of {name} is assumed to be 100. Paste the output of `SENTINEL replicas <name>`.",
-                name
-            ),
+            "" => words!("An unknown `replica-priority` is assumed to be 100."),
+            _ => words!("The `replica-priority` of {name} is assumed to be 100.", name),
         },
     )
 };
 
 pub(super) const QUORUM: Fact = Fact {
+    command: STATUS,
     is_open: |cluster, _| !cluster.options.contains_key("quorum"),
     alternatives: |cluster, _| {
         [1, sentinels(cluster, "").len()].map(|own| cluster.with_option("quorum", own)).into()
@@ -117,26 +124,20 @@ pub(super) const QUORUM: Fact = Fact {
     ..Fact::new(
         "quorum",
         |_| words!("the sentinel quorum"),
-        |_| {
-            words!(
-                "The quorum is assumed to be a majority of the sentinels. Paste the output of `SENTINEL masters`."
-            )
-        },
+        |_| words!("The quorum is assumed to be a majority of the sentinels."),
     )
 };
 
+/// The subject is "1" if the setting is known to be positive.
 pub(super) const MIN_REPLICAS_TO_WRITE: Fact = Fact {
-    is_open: |cluster, _| !cluster.options.contains_key(MIN_REPLICAS),
+    command: "redis-cli CONFIG GET 'min-replicas-*'",
+    is_open: |cluster, least| cluster.options.get(MIN_REPLICAS).is_none_or(|own| least == "1" && *own == 1),
     // This is the strictest value at which the cluster accepts writes before any failure.
-    alternatives: |cluster, _| vec![cluster.with_option(MIN_REPLICAS, replicas(cluster, "").len())],
+    alternatives: |cluster, _| vec![cluster.with_option(MIN_REPLICAS, replicas(cluster, "").len().max(1))],
     ..Fact::new(
         MIN_REPLICAS,
         |_| phrases::name(MIN_REPLICAS),
-        |_| {
-            words!(
-                "`min-replicas-to-write` is assumed to be 0. Paste `redis.conf`, or the output of `CONFIG GET min-replicas-*`."
-            )
-        },
+        |least| words!("`min-replicas-to-write` is assumed to be {count}.", count = u32::from(least == "1")),
     )
 };
 
@@ -149,12 +150,7 @@ pub(super) const OTHER_VALUE: Fact = Fact {
     ..Fact::new(
         "other-value",
         |setting| words!("whether {setting} applies", setting),
-        |setting| {
-            words!(
-                "The input also implies `{setting}`, but the last explicit value is assumed to apply to all nodes. Set the same value on every node and paste the current settings.",
-                setting
-            )
-        },
+        |setting| words!("The last value is used, although the input also implies `{setting}`.", setting),
     )
 };
 
@@ -163,11 +159,7 @@ pub(super) const PRIMARY: Fact = Fact {
     ..Fact::new(
         "primary",
         |_| words!("the current primary"),
-        |_| {
-            words!(
-                "The input shows several primaries, or a primary that is down. The first server is assumed to be a working primary. Paste current output once the sentinels agree."
-            )
-        },
+        |_| words!("The input disagrees about the primary, which is assumed to be the first server."),
     )
 };
 
@@ -176,11 +168,7 @@ pub(super) const REPLICA_LINK: Fact = Fact {
     ..Fact::new(
         "replica-link",
         |_| words!("which replica is disconnected"),
-        |_| {
-            words!(
-                "`INFO` shows that a replica is disconnected, but does not identify it. Paste the output of `SENTINEL replicas <name>` instead."
-            )
-        },
+        |_| words!("`INFO` shows that a replica is disconnected, but does not identify it."),
     )
 };
 
@@ -188,20 +176,13 @@ pub(super) const REPLICA_LINK: Fact = Fact {
 pub(super) const DISCONNECTED: Fact = Fact {
     is_open: |cluster, name| cluster.nodes.iter().any(|node| node.name == name && !node.started),
     ..Fact::new("disconnected", phrases::name, |name| {
-        words!(
-            "{name} has lost its link to the primary, so it is treated as down. It may still hold an old copy of the data, which the results do not count.",
-            name
-        )
+        words!("{name} is not replicating, so it counts as down, although it may hold old data.", name)
     })
 };
 
 /// The subject is a directive that may block connections.
 pub(super) const ACCESS: Fact = Fact {
-    alternatives: |cluster, directive| {
-        let blocked =
-            if matches!(directive, "bind" | "masterauth") { replicas(cluster, "") } else { Vec::new() };
-        blocked.iter().map(|own| changed(cluster, &[*own], &|node| node.started = false)).collect()
-    },
+    alternatives: |cluster, directive| without_a_replica(cluster, matches!(directive, "bind" | "masterauth")),
     scope: Scope::Failovers,
     ..Fact::new(
         "access",
@@ -212,10 +193,7 @@ pub(super) const ACCESS: Fact = Fact {
                 "user" => words!("a `user` rule denies commands that sentinels need"),
                 _ => words!("`{name}` is missing or differs from `requirepass`", name),
             };
-            words!(
-                "Sentinels and replicas are assumed to have access to all nodes, although {cause}. Check this setting and paste the files again.",
-                cause
-            )
+            words!("All nodes are assumed to have access to each other, although {cause}.", cause)
         },
     )
 };
@@ -223,11 +201,7 @@ pub(super) const ACCESS: Fact = Fact {
 pub(super) const UNIFORM: Fact = Fact::new(
     "uniform-nodes",
     |_| words!("the other nodes"),
-    |_| {
-        words!(
-            "Unless the input shows otherwise, all nodes are assumed to be running with the same settings. Different addresses are assumed to be different machines."
-        )
-    },
+    |_| words!("Nodes are assumed to have the same settings, and each machine to have one address."),
 );
 
 /// The running replica with this name, or all of them if no node has the name.
@@ -249,6 +223,11 @@ fn changed(cluster: &Cluster, nodes: &[usize], change: &dyn Fn(&mut Member)) -> 
     let mut other = cluster.clone();
     nodes.iter().for_each(|node| change(&mut other.nodes[*node]));
     other
+}
+
+fn without_a_replica(cluster: &Cluster, is_possible: bool) -> Vec<Cluster> {
+    let all = replicas(cluster, "").into_iter().filter(|_| is_possible);
+    all.map(|own| changed(cluster, &[own], &|node| node.started = false)).collect()
 }
 
 /// The clusters with these nodes at each listed site, and elsewhere.

@@ -101,6 +101,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         peers: Vec::new(),
         is_replica: false,
     };
+    reader.layout.queried_primary = replies::queried_primary(&all)?;
     reader.layout.info_priorities = info_priorities(&all)?;
     let (mut rest, mut others) = (&all[..], Vec::new());
     while let [entry, after @ ..] = rest {
@@ -131,7 +132,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         reader.layout.primaries.first(),
         reader.report,
     );
-    Ok(reader.finish(&all, &files))
+    reader.finish(&all, &files)
 }
 
 fn number(line: Line<'_>, name: &str, text: &str) -> Result<u32, Refusal> {
@@ -183,7 +184,9 @@ impl<'a> Reader<'a> {
         match (entry.key.as_str(), &values[..]) {
             ("sentinel", _) => return self.sentinel(line, &values),
             ("config", ["set", pairs @ ..]) => return self.changes(line, pairs),
-            ("config", ["get", ..]) | ("info" | "(empty", _) | ("ok", [] | [_, "usable", ..]) => {}
+            ("config", ["get", ..]) | ("info" | "(empty", _) | ("ok", []) => {}
+            ("printf", ["sentinel", "%s", _, "master", "replicas", "sentinels", "|", ..]) => {}
+            _ if replies::usable(entry).is_some() => self.layout.sentinels.is_checked = true,
             ("replicaof", ["no", "one"]) => self.report.assume(&facts::PRIMARY, ""),
             ("replicaof", [host, port]) => self.layout.primaries.push(Address::new(host, port)),
             ("replica-priority", _) => {
@@ -233,13 +236,15 @@ impl<'a> Reader<'a> {
         Ok(true)
     }
 
-    fn finish(mut self, all: &[Entry<'_>], files: &[File<'_>]) -> Cluster {
+    fn finish(mut self, all: &[Entry<'_>], files: &[File<'_>]) -> Result<Cluster, Refusal> {
         let last = |key: &str| all.iter().rfind(|entry| entry.key == key);
         // `INFO replication` has this field exactly if the server requires replicas.
         if last("min_replicas_good_replicas").is_some()
             && !self.numbers.iter().any(|own| own.0 == MIN_REPLICAS && own.1 > 0)
         {
             self.numbers.retain(|own| own.0 != MIN_REPLICAS);
+            self.numbers.push((MIN_REPLICAS, 1));
+            self.report.assume(&facts::MIN_REPLICAS_TO_WRITE, "1");
         } else if files.iter().any(|file| file.is_redis_conf() && file.get(MIN_REPLICAS).is_none())
             || last("repl_backlog_active").is_some() && last("min_replicas_good_replicas").is_none()
         {
@@ -254,27 +259,24 @@ impl<'a> Reader<'a> {
             }
         }
         if let Some(line) = self.other_group {
-            self.report.notes.push(words!(
-                "Line {line} refers to another primary. Only the first monitored primary is analysed.",
-                line
-            ));
+            self.report.notes.push(words!("Line {line} refers to another primary, which is ignored.", line));
         }
         if last("save").is_some_and(|save| save.value().is_empty())
             && self.options.get("appendonly").is_none_or(|is_on| *is_on == false)
         {
             self.report.notes.push(words!("Both `save` and `appendonly` are off. If the primary restarts before a failover, it comes back empty and its replicas discard their data."));
         }
-        self.layout.add_owners(files);
+        self.layout.add_owners(files, self.report);
         let quorum = self.options.get("quorum").and_then(Value::as_u64).unwrap_or(0);
         let cluster = self.layout.cluster(quorum as usize, self.report);
-        replies::check_usable(all, &cluster, self.report);
+        replies::check_counts(all, &cluster)?;
         for fact in [&facts::QUORUM, &facts::MIN_REPLICAS_TO_WRITE] {
             if !self.options.contains_key(fact.id) {
                 self.report.assume(fact, "");
             }
         }
         self.report.assume(&facts::UNIFORM, "");
-        Cluster { options: self.options, ..cluster }
+        Ok(Cluster { options: self.options, ..cluster })
     }
 }
 

@@ -2,8 +2,7 @@
 
 use super::facts;
 use super::files::{File, Role};
-use crate::survive::input::Report;
-use crate::survive::input::hosts;
+use crate::survive::input::{Report, hosts, names};
 use crate::survive::model::{Cluster, Member, System};
 use std::collections::BTreeSet;
 
@@ -36,8 +35,10 @@ pub(super) struct Process {
     pub is_down: bool,
     /// Whether it counts as down only because its link to the primary is broken.
     pub is_disconnected: bool,
-    /// Whether the primary's `INFO` lists it as online.
-    pub is_online: bool,
+    /// Whether the primary's `INFO` lists it.
+    pub is_connected: bool,
+    /// Whether a sentinel has reported its state.
+    pub has_status: bool,
 }
 
 /// The replicas or the sentinels.
@@ -46,6 +47,8 @@ pub(super) struct Processes {
     pub list: Vec<Process>,
     /// The largest total that any source reports. `None` if no source is complete.
     count: Option<usize>,
+    /// Whether a reply counts those that are running.
+    pub is_checked: bool,
 }
 
 impl Processes {
@@ -67,6 +70,11 @@ impl Processes {
         self.count = self.count.max(Some(count.min(LISTED_MAX)));
     }
 
+    /// The number of processes that may or may not be running.
+    fn unchecked(&self) -> usize {
+        self.list.iter().filter(|own| !self.is_checked && !own.has_status).count()
+    }
+
     fn may_have_more(&self) -> bool {
         self.list.len() < self.count.unwrap_or(LISTED_MAX)
     }
@@ -76,6 +84,8 @@ impl Processes {
 pub(super) struct Layout {
     /// Each address that the input gives for the primary. The first one is used.
     pub primaries: Vec<Address>,
+    /// Where a client reached the primary. This may be a proxy, so it does not determine the primary's machine.
+    pub queried_primary: Option<Address>,
     pub replicas: Processes,
     pub sentinels: Processes,
     /// The priorities in the replicas' `INFO`, which does not identify the replica.
@@ -86,8 +96,14 @@ pub(super) struct Layout {
 
 impl Layout {
     /// Adds the processes that own these files.
-    pub fn add_owners(&mut self, files: &[File<'_>]) {
-        self.replicas.list.retain(|own| own.address.as_ref() != self.primaries.first());
+    pub fn add_owners(&mut self, files: &[File<'_>], report: &mut Report) {
+        // `INFO` may contradict the other sources about who replicates from whom.
+        let is_primary = |own: &Process| own.address.as_ref() == self.primaries.first();
+        let is_queried = |own: &Process| !is_primary(own) && own.address == self.queried_primary;
+        if self.replicas.list.iter().any(|own| is_primary(own) && own.is_connected || is_queried(own)) {
+            report.assume(&facts::PRIMARY, "");
+        }
+        self.replicas.list.retain(|own| !is_primary(own));
         let mut added = 0;
         for (file, address) in files.iter().filter_map(|file| Some((file, file.address()?))) {
             if address.is_local() && !self.primaries.iter().any(Address::is_local)
@@ -149,11 +165,12 @@ impl Layout {
     fn complete(&mut self, quorum: usize, report: &mut Report) {
         let (replicas, sentinels) = (&mut self.replicas.list, &mut self.sentinels.list);
         if let Some(connected) = self.connected.filter(|count| *count < replicas.len()) {
-            let mut unnamed = connected.saturating_sub(replicas.iter().filter(|own| own.is_online).count());
+            let mut unnamed =
+                connected.saturating_sub(replicas.iter().filter(|own| own.is_connected).count());
             if unnamed > 0 {
                 report.assume(&facts::REPLICA_LINK, "");
             }
-            for own in replicas.iter_mut().filter(|own| !own.is_online) {
+            for own in replicas.iter_mut().filter(|own| !own.is_connected) {
                 own.is_down |= unnamed == 0;
                 unnamed = unnamed.saturating_sub(1);
             }
@@ -173,6 +190,10 @@ impl Layout {
 
     pub fn cluster(mut self, quorum: usize, report: &mut Report) -> Cluster {
         self.complete(quorum, report);
+        // The sentinel that replied does not report its own state.
+        if self.replicas.unchecked() > 0 || self.sentinels.unchecked() > 1 {
+            report.assume(&facts::RUNNING, if self.replicas.unchecked() > 0 { "replicas" } else { "" });
+        }
         if self.primaries.iter().any(|own| *own != self.primaries[0]) {
             report.assume(&facts::PRIMARY, "");
         }
@@ -181,19 +202,22 @@ impl Layout {
         let all: Vec<&Process> = [&primary].into_iter().chain(replicas).chain(sentinels).collect();
         let (servers, mut cluster) = (1 + replicas.len(), Cluster::new(System::Redis, Vec::new()));
         for (index, own) in all.iter().enumerate() {
-            let arbiter = index >= servers;
-            let name = if arbiter {
-                format!("sentinel-{}", index + 1 - servers)
-            } else {
-                format!("redis-{}", index + 1)
-            };
-            if own.is_disconnected {
-                report.assume(&facts::DISCONNECTED, &name);
-            }
-            let priority = own.priority.map_or(1.0, |own| preference(own, replicas));
-            cluster.nodes.push(Member { arbiter, priority, started: !own.is_down, ..Member::new(name) });
+            let (arbiter, priority) =
+                (index >= servers, own.priority.map_or(1.0, |own| preference(own, replicas)));
+            cluster.nodes.push(Member { arbiter, priority, started: !own.is_down, ..Member::new("") });
         }
-        place(&mut cluster, &all, servers, report);
+        let unplaced = place(&mut cluster, &all, servers, report);
+        let mut addresses: Vec<_> = all.iter().map(|own| own.address.as_ref()).collect();
+        addresses[0] = addresses[0].or(self.queried_primary.as_ref());
+        name(&mut cluster, &addresses, servers, report);
+        match unplaced[..] {
+            [] => {}
+            [only] => report.assume(&facts::SENTINEL_HOST, &cluster.nodes[only].name),
+            _ => report.assume(&facts::SENTINEL_HOST, ""),
+        }
+        for (_, node) in all.iter().zip(&cluster.nodes).filter(|(own, _)| own.is_disconnected) {
+            report.assume(&facts::DISCONNECTED, &node.name);
+        }
         let is_any_known = replicas.iter().any(|own| own.priority.is_some());
         for index in (1..servers).filter(|index| all[*index].priority.is_none() && !all[*index].is_down) {
             report.assume(&facts::PRIORITY, if is_any_known { &cluster.nodes[index].name } else { "" });
@@ -218,8 +242,9 @@ fn preference(priority: u32, replicas: &[Process]) -> f64 {
     }
 }
 
-/// Creates a site for each host, unless each process is known to have its own host.
-fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut Report) {
+/// Creates a site for each host, unless each process is known to have its own host. Returns the sentinels whose
+/// host is a guess.
+fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut Report) -> Vec<usize> {
     let host = |index: usize| all[index].address.as_ref().map(|own| &own.host);
     let known: Vec<&Address> = all.iter().filter_map(|own| own.address.as_ref()).collect();
     let is_one_host = known.len() > 2 && known.iter().all(|own| hosts::is_same(&own.host, &known[0].host));
@@ -234,7 +259,7 @@ fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut R
             None => None,
         };
         cluster.nodes[index].site = neighbour.and_then(|other| cluster.nodes[other].site).or_else(|| {
-            cluster.sites.push(format!("host-{}", cluster.sites.len() + 1));
+            cluster.sites.push(String::new());
             Some(cluster.sites.len() - 1)
         });
     }
@@ -243,16 +268,36 @@ fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut R
     let are_servers_known = (0..servers).all(|index| host(index).is_some());
     let unknown: Vec<usize> =
         (servers..all.len()).filter(|own| is_mixed || !are_servers_known || host(*own).is_none()).collect();
-    match unknown[..] {
-        [] if cluster.sites.len() == all.len() => {
-            cluster.sites.clear();
-            cluster.nodes.iter_mut().for_each(|node| node.site = None);
-        }
-        [] => {}
-        [only] => report.assume(&facts::SENTINEL_HOST, &cluster.nodes[only].name),
-        _ => report.assume(&facts::SENTINEL_HOST, ""),
+    if unknown.is_empty() && cluster.sites.len() == all.len() {
+        cluster.sites.clear();
+        cluster.nodes.iter_mut().for_each(|node| node.site = None);
     }
     if !are_servers_known {
         report.assume(&facts::SERVER_HOSTS, "");
+    }
+    unknown
+}
+
+/// Names the nodes and sites. A host name stands for the whole machine, so it goes to the site if there is one.
+fn name(cluster: &mut Cluster, addresses: &[Option<&Address>], servers: usize, report: &mut Report) {
+    let mut sites = vec![Member::new(""); cluster.sites.len()];
+    for (node, address) in cluster.nodes.iter_mut().zip(addresses) {
+        node.name = address.and_then(|own| names::public(&own.host)).unwrap_or_default();
+        if let Some(site) = node.site.filter(|_| !node.name.is_empty()) {
+            sites[site].name.clone_from(&node.name);
+            node.name.insert_str(0, if node.arbiter { "sentinel-on-" } else { "server-on-" });
+        }
+    }
+    report.name_nodes(&mut sites, "host");
+    report.sites_are_machines = true;
+    cluster.sites = sites.into_iter().map(|site| site.name).collect();
+    names::assign(&mut cluster.nodes, |index| match index.checked_sub(servers) {
+        Some(index) => report.invent(&format!("sentinel-{}", index + 1)),
+        None => report.invent(&format!("redis-{}", index + 1)),
+    });
+    for (node, address) in cluster.nodes.iter().zip(addresses) {
+        let Some(Address { host, port }) = address else { continue };
+        let text = if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") };
+        report.address(&node.name, &text);
     }
 }

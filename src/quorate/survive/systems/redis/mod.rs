@@ -15,7 +15,7 @@ mod tests;
 
 use super::Descriptor;
 use super::failover::Failover;
-use crate::scenario::{Refusal, Words, words};
+use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile};
@@ -41,7 +41,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
             ("min-slaves-to-write", "min-replicas-to-write"),
             ("min-slaves-max-lag", "min-replicas-max-lag"),
         ],
-        ..Profile::new("redis-sentinel", "Redis", Design::Failover, new_rule, recovery)
+        health: facts::STATUS,
+        guide: "https://redis.io/topics/sentinel",
+        ..Profile::new("redis-sentinel", "Redis", Design::Failover, new_rule)
     },
     formats: &[Format {
         is_part: import::is_part,
@@ -68,10 +70,4 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
 
 fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
     Ok(Box::new(Failover::new(cluster, rule::Redis::new)?))
-}
-
-fn recovery() -> Words {
-    words!(
-        "If the primary is permanently lost, run `SENTINEL FAILOVER <name>` on a remaining sentinel. It promotes a reachable replica whose `replica-priority` is not 0, without a vote. Writes that this replica missed are lost. Keep clients away from the old primary, because if it returns, it briefly accepts writes that it then discards. Do not use `REPLICAOF NO ONE`, because the sentinels can undo it and discard later writes. See https://redis.io/topics/sentinel"
-    )
 }

@@ -3,17 +3,17 @@
 
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, Words, words};
-use crate::survive::model::Cluster;
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Tally, Verdict};
 use crate::survive::model::options::Options;
+use crate::survive::model::{Cluster, phrases};
 use crate::survive::systems::failover::{
     Controller, Net, State, first, no_successor, primary_stays, tally, undetermined,
 };
 use serde_json::Value;
 
 /// Redis' default for `min-replicas-max-lag`.
-const MAX_LAG_S: u32 = 10;
+pub(super) const MAX_LAG_S: u32 = 10;
 
 pub(super) struct Redis {
     pub quorum: u32,
@@ -96,12 +96,7 @@ fn promoted(_: Words, Tally { have, all, need }: Tally) -> Words {
     if need == 0 {
         return words!("The sentinels promote a replica");
     }
-    words!(
-        "The sentinels promote a replica. It is followed by {have} of {all} other servers and needs {need}",
-        have,
-        all,
-        need
-    )
+    words!("The new primary has {have} of {all} replicas and needs {need}", have, all, need)
 }
 
 fn unfenced(_: Words, _: Tally) -> Words {
@@ -112,12 +107,7 @@ fn too_few(_: Words, Tally { have, all, need }: Tally) -> Words {
     if need > all {
         return words!("A failover needs {need} sentinels, but the cluster has only {all}", need, all);
     }
-    words!(
-        "A failover needs {need} of {all} sentinels, but the largest connected group has {have}",
-        have,
-        all,
-        need
-    )
+    words!("A failover needs {need} of {all} sentinels, but can get only {have}", have, all, need)
 }
 
 impl Controller for Redis {
@@ -164,29 +154,16 @@ impl Controller for Redis {
 
     fn sentence(&self) -> Words {
         let (need, all, wait) = (self.votes_needed(), self.sentinels, self.wait);
-        match wait {
-            _ if self.quorum > all => words!(
-                "Redis never fails over: its quorum is {quorum}, and there are only {all} sentinels.",
-                quorum = self.quorum,
-                all
-            ),
-            _ if !self.has_candidate => {
-                words!("Redis cannot fail over, because no running replica has a priority above 0.")
-            }
-            0 => words!(
-                "Redis acknowledges a write before any replica has it, and fails over with {need} of \
-                 {all} sentinels.",
-                need,
-                all
-            ),
-            _ => words!(
-                "A write counts as acknowledged after WAIT {wait}, and Redis fails over with {need} of \
-                 {all} sentinels.",
-                wait,
-                need,
-                all
-            ),
-        }
+        let writes = match wait {
+            0 => words!("Redis acknowledges a write before any replica has it."),
+            _ => words!("A write counts as acknowledged after WAIT {wait}.", wait),
+        };
+        let failover = match self.has_candidate {
+            false => words!("Redis cannot fail over, because no running replica has a priority above 0."),
+            true if self.quorum > all => words!("Redis never fails over, because `quorum` is too high."),
+            true => words!("A failover needs {need} of {all} sentinels.", need, all),
+        };
+        phrases::then(writes, failover)
     }
 
     fn notes(&self) -> Vec<Words> {
@@ -211,9 +188,7 @@ impl Controller for Redis {
                 "The old primary loses every write that it acknowledges during the partition, however long that lasts."
             ),
             _ => words!(
-                "The old primary has fewer replicas than min-replicas-to-write ({count}), so it rejects writes after about {lag} s (min-replicas-max-lag). The writes that it accepts until then are lost.",
-                count,
-                lag
+                "The old primary stops after about {lag} s, and loses the writes of that time.", lag
             ),
         })
     }

@@ -1,4 +1,4 @@
-//! Finds the store's members, and the nodes that share a machine. Addresses are only compared, and never stored.
+//! Finds the store's members, and the nodes that share a machine. Addresses never reach the cluster.
 
 use super::files::{File, Files};
 use super::list::Row;
@@ -36,9 +36,10 @@ struct Machine {
 
 impl Machine {
     fn new(name: &str, addresses: &[&str]) -> Self {
-        let mut hosts: Vec<_> = addresses.iter().map(|own| host(own)).filter(|own| !own.is_empty()).collect();
-        if hosts.iter().any(|own| own != "localhost") {
-            hosts.retain(|own| own != "localhost");
+        let mut hosts: Vec<String> =
+            addresses.iter().filter(|own| !host(own).is_empty()).map(|own| (*own).into()).collect();
+        if hosts.iter().any(|own| host(own) != "localhost") {
+            hosts.retain(|own| host(own) != "localhost");
         }
         Self { name: name.to_lowercase(), hosts }
     }
@@ -71,7 +72,12 @@ fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
 }
 
 /// The store's voting members. Empty if they are unknown.
-fn store(text: &str, files: &Files<'_>, report: &mut Report) -> Result<Vec<(Member, Machine)>, Refusal> {
+fn store(
+    text: &str,
+    files: &Files<'_>,
+    servers: &[Machine],
+    report: &mut Report,
+) -> Result<Vec<(Member, Machine)>, Refusal> {
     let settings = || files.local.iter().flat_map(|file| &file.settings);
     let uses = |store: &str| settings().any(|own| own.path.starts_with(store));
     // With these settings, Patroni does not discover the other etcd members.
@@ -101,8 +107,12 @@ fn store(text: &str, files: &Files<'_>, report: &mut Report) -> Result<Vec<(Memb
     // A Consul address is that of an agent, which need not be a server.
     if machines.len() >= 3 && !uses("consul.") {
         report.assume(&facts::STORE_MEMBERS, "");
-        let stem = if is_other { "store" } else { "etcd" };
-        return Ok((1..).map(|number| Member::new(format!("{stem}-{number}"))).zip(machines).collect());
+        let host =
+            |own: &Machine| (!servers.iter().any(|server| server.is_same(own))).then(|| own.hosts.concat());
+        let mut nodes: Vec<_> =
+            machines.iter().map(|own| Member::new(host(own).unwrap_or_default())).collect();
+        report.name_nodes(&mut nodes, if is_other { "store" } else { "etcd" });
+        return Ok(nodes.into_iter().zip(machines).collect());
     }
     report.assume(&facts::STORE_HOSTS, "");
     Ok(Vec::new())
@@ -126,16 +136,17 @@ pub(super) fn place(
     };
     let mut machines: Vec<Machine> = rows.iter().map(machine).collect();
     let mut taken = nodes.iter().map(|node| node.name.clone()).collect();
-    for (node, machine) in store(text, files, report)? {
-        let is_taken = nodes.iter().any(|other| other.name.eq_ignore_ascii_case(&node.name));
-        let name = names::unique(
-            &if is_taken { format!("etcd-{}", node.name) } else { node.name.clone() },
-            &mut taken,
-        );
+    for (node, machine) in store(text, files, &machines, report)? {
+        // The name of a database's machine must not stand for just one process on it.
+        let named = Machine::new(&node.name, &[]);
+        let is_taken = machines[..rows.len()].iter().any(|server| server.is_same(&named));
+        let name = if is_taken { report.invent(&format!("etcd-{}", node.name)) } else { node.name.clone() };
+        let name = names::unique(&name, &mut taken);
         nodes.push(Member { arbiter: true, name, ..node });
         machines.push(machine);
     }
     super::check_size(nodes.len())?;
+    nodes.iter().zip(&machines).for_each(|(node, own)| report.address(&node.name, &own.hosts.join(",")));
     for (index, own) in machines.iter().enumerate().skip(1) {
         if let Some(other) = machines[..index].iter().position(|other| own.is_same(other)) {
             nodes[index].host = nodes[other].machine().to_owned();

@@ -13,9 +13,9 @@ use super::rule::Patroni;
 use super::standbys::select;
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, words};
+use crate::survive::input::Report;
 use crate::survive::input::settings::refuse;
 use crate::survive::input::source::{refuse_line, whole};
-use crate::survive::input::{Report, names};
 use crate::survive::model::{Cluster, Member, System};
 use files::Files;
 use list::{List, Row};
@@ -43,7 +43,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let mut rows = list.map(leader_first).transpose()?.unwrap_or_default();
     add_files(&mut rows, &files, report)?;
     let mut nodes: Vec<Member> = rows.iter().map(server).collect();
-    names::assign(&mut nodes, |index| format!("pg-{}", index + 1));
+    report.name_nodes(&mut nodes, "pg");
     let mut shown = if is_listed { shown_by_roles(&rows, &nodes) } else { Vec::new() };
     shown.extend(is_paused.map(|is_paused| ("pause", is_paused.into())));
     hosts::place(&mut nodes, &rows, &files, &rest, report)?;
@@ -56,7 +56,9 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     if rows.iter().any(|row| files.local.iter().all(|file| file.text("name") != row.name())) {
         report.assume(&facts::LOCAL_SETTINGS, "");
     }
-    cluster.complete_failover();
+    if cluster.nodes.len() == rows.len() {
+        cluster.complete_failover();
+    }
     Ok(cluster)
 }
 
@@ -172,7 +174,7 @@ fn shown_by_roles(rows: &[Row<'_>], nodes: &[Member]) -> Vec<(&'static str, Valu
     }
 }
 
-/// Records what the member list leaves open about the standbys.
+/// Records what the member list leaves open about the standbys. One that has stopped streaming counts as down.
 fn assume_about_standbys(
     cluster: &mut Cluster,
     rows: &[Row<'_>],
@@ -196,8 +198,10 @@ fn assume_about_standbys(
             report.assume(&facts::LAG, &node.name);
         }
         let timelines = [row.get("TL"), rows[0].get("TL")];
-        if shows_streaming && row.get("State") != "streaming"
-            || !timelines.contains(&"") && timelines[0] != timelines[1]
+        let has_diverged = !timelines.contains(&"") && timelines[0] != timelines[1];
+        node.started = row.get("State") == "streaming" || !shows_streaming && !has_diverged;
+        if !node.started
+            || has_diverged
             || ["nostream", "replicatefrom"].iter().any(|tag| row.tag(tag).is_some_and(is_set))
         {
             report.assume(&facts::STREAMING, &node.name);

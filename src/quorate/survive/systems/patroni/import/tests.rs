@@ -81,7 +81,7 @@ fn every_list_format_gives_the_same_nodes() {
         "Member\tHost\tRole\tState\tLag\tTags\na\th:1\tLeader\trunning\t\t\n\
          b\th:2\tReplica\trunning\t9\t{'nosync': True, 'nofailover': True}",
         r#"[{"Member": "a", "Host": "h:1", "Role": "Leader", "State": "running"},
-            {"Member": "b", "Host": "h:2", "Role": "Replica", "State": "running", "Receive Lag": 9, "Replay Lag": 50,
+            {"Member": "b", "Host": "h:2", "Role": "Replica", "State": "streaming", "Receive Lag": 9, "Replay Lag": 50,
              "Tags": {"sync_priority": 0, "failover_priority": 0}}]"#,
         "- Cluster: x\n  Host: h:1\n  Member: a\n  Role: Leader\n  State: running\n- Cluster: x\n  Host: h:2\n  \
          Lag in MB: 9\n  Member: b\n  Role: Replica\n  State: running\n  Tags:\n    nosync: true\n    nofailover: true",
