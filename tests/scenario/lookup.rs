@@ -41,6 +41,15 @@ fn unrelated_queries_find_nothing() {
 }
 
 #[test]
+fn a_system_does_not_lead_to_a_design_that_it_lacks() {
+    assert_eq!(names("GFS", Lang::En), ["lock-service/gfs"]);
+    assert_eq!(names("HDFS", Lang::En), ["multi-paxos/hdfs"]);
+    let mut stores = names("Cassandra", Lang::En);
+    stores.retain(|name| name.starts_with("version-store/"));
+    assert_eq!(stores, ["version-store/cassandra", "version-store/last-writer-wins"]);
+}
+
+#[test]
 fn an_acronym_does_not_match_inside_other_words() {
     let found = names("BASE", Lang::En);
     assert!(!found.is_empty() && found.iter().all(|name| name.starts_with("version-store/")), "{found:?}");

@@ -93,6 +93,15 @@ fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
 }
 
 #[test]
+fn replicas_show_timestamps_instead_of_vectors_if_the_last_writer_wins() {
+    let scenario = find("version-store/cassandra").expect("a story");
+    let (_, mut texts) =
+        drawn(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(105)), |_| ());
+    texts.retain(|text| text.starts_with(['@', '[']));
+    assert_eq!(texts, ["@50", "@50", "@100"]);
+}
+
+#[test]
 fn every_scenario_is_drawn_in_every_view_from_its_start() {
     for (id, scenario) in gallery() {
         let mut run = Run::of(scenario).cluster;

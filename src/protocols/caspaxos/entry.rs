@@ -65,9 +65,10 @@ impl Listed for CasPaxos {
             "wide-area",
             "took-effect",
             "four-nodes",
+            "cassandra-lwt",
             "takes-first",
         ],
-        keywords: "compare-and-swap CAS Cassandra lightweight transactions LWT 轻量级事务",
+        keywords: "compare-and-swap CAS",
         ..Details::of::<Self>()
     };
 }

@@ -86,6 +86,7 @@ impl Listed for LockService {
             "no-fencing",
             "clock-jump",
             "holder-crash",
+            "gfs",
             "careless-release",
             "same-token",
             "no-margin",

@@ -102,11 +102,12 @@ impl Listed for MultiPaxos {
             "flexible",
             "snapshot",
             "rename",
+            "hdfs",
             "skips-gaps",
             "fresh-first",
             "long-lease",
         ],
-        keywords: "Chubby Spanner replicated state machine 复制状态机",
+        keywords: "Spanner replicated state machine 复制状态机",
         ..Details::of::<Self>()
     };
 }

@@ -106,11 +106,12 @@ impl Listed for VersionStore {
             "figure-3",
             "stale-read",
             "last-writer-wins",
+            "cassandra",
             "read-all-write-one",
             "forgets-count",
             "repair-replaces",
         ],
-        keywords: "Dynamo Cassandra ScyllaDB Riak eventual consistency vector clock CAP 最终一致 向量时钟",
+        keywords: "Dynamo Riak eventual consistency vector clock CAP 最终一致 向量时钟",
         ..Details::of::<Self>()
     };
 }

@@ -288,8 +288,8 @@ impl Protocol for VersionStore {
         picture::layout(config)
     }
 
-    fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
-        picture::card(self, card);
+    fn card(&self, config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
+        picture::card(self, config, card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

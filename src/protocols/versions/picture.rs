@@ -34,11 +34,15 @@ pub(super) fn layout(config: &Config) -> Layout {
         .quorum(WRITE, text!("stored for {by}"))
 }
 
-pub(super) fn card(node: &VersionStore, card: &mut Card) {
+pub(super) fn card(node: &VersionStore, config: &Config, card: &mut Card) {
     let disk = &node.replica.disk;
     let chips = |version: &Version| {
-        let vector = Chip::of(Arg::vector(&version.clock())).worded(text!("[{0}]"));
-        [Chip::of(version.value).coloured(version.event), vector]
+        let order = if config.by_clock() {
+            Chip::of(Arg::Wide(version.at / 1_000)).worded(text!("@{0}"))
+        } else {
+            Chip::of(Arg::vector(&version.clock())).worded(text!("[{0}]"))
+        };
+        [Chip::of(version.value).coloured(version.event), order]
     };
     let versions: Vec<&Version> = disk.copies.iter().filter(|version| version.key == Key(0)).collect();
     for version in versions.iter().take(2) {

@@ -45,7 +45,7 @@ impl Listed for Kafka {
         }),
         per_write: &["acks", "delivery.timeout.ms"],
         scenarios: scenarios!["kafka/" in "../scenarios/kafka/": "last-replica", "watermark"],
-        keywords: "Kafka ISR in-sync replicas high watermark acks unclean election power cut lost write HDFS \
+        keywords: "Kafka ISR in-sync replicas high watermark acks unclean election power cut lost write \
                    高水位 同步副本 故障转移 丢数据 丢消息",
         deciding: Some("acks"),
         also_deciding: &["min.insync.replicas", "eligible.leader.replicas"],

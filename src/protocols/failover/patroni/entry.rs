@@ -47,7 +47,7 @@ impl Listed for Patroni {
         heeds: Heeds::NONE.with_leader().with_priorities(),
         scenarios: scenarios!["postgresql-patroni/" in "../scenarios/postgresql-patroni/": "alone", "fence"],
         keywords: "PostgreSQL Postgres Patroni standby WAL synchronous_commit lease fencing failover lost write split brain \
-                   GFS 备库 同步复制 故障转移 丢数据 脑裂",
+                   备库 同步复制 故障转移 丢数据 脑裂",
         deciding: Some("synchronous_mode"),
         also_deciding: &["synchronous_mode_strict"],
         sandbox: Sandbox::asymmetric(&[1; 4], 3).with(

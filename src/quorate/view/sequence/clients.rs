@@ -141,6 +141,8 @@ impl Builder<'_> {
             said!(lang, "ok")
         } else if outcome == Outcome::Unknown {
             said!(lang, "outcome unknown")
+        } else if outcome == Outcome::Differs {
+            said!(lang, "condition failed")
         } else if outcome.found().is_some() {
             said!(lang, "got {value}", value = self.words.answer(outcome))
         } else {

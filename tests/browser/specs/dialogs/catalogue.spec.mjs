@@ -41,7 +41,7 @@ test("the search knows people's words, and offers the table of a system that it 
   await dialog(page).getByRole("searchbox").fill("xyzzy");
   await expect(found.getByRole("status")).toContainText("No results.");
   await dialog(page).getByRole("searchbox").fill("HDFS");
-  await expect(found).toContainText("The closest match for HDFS is “Losing the last in-sync replica”.");
+  await expect(found).toContainText("The closest match for HDFS is “HDFS: JournalNodes fence a NameNode”.");
   await dialog(page).getByRole("searchbox").fill("Spanner");
   await expect(found.getByRole("listitem").first()).toContainText("Reading two shards at one timestamp");
   await dialog(page).getByRole("searchbox").fill("exercise");
