@@ -175,7 +175,7 @@ fn kafka_servers_that_are_down_do_not_help() {
             kafka(2).replace(&format!("{id} rack: null"), &format!("{id} rack: null isFenced: true"));
         assert_eq!(writes(&fenced, "broker-3"), "no");
     }
-    assert_eq!(writes(&kafka(2).replace("id: 2", "id: 4"), "broker-3"), "depends");
+    assert_eq!(writes(&kafka(2).replace("id: 2", "id: 4"), "broker-3"), "no");
     let lag = "NodeId LogEndOffset\n7 900 0 1 1 Leader\n8 900 0 1 1 Follower\n9 0 900 1 1 Follower";
     assert_eq!(writes(&(kafka(2) + lag), "controller-7,broker-1"), "no");
 }
@@ -199,4 +199,39 @@ fn a_standby_that_does_not_stream_counts_as_down() {
 fn a_store_member_does_not_take_the_name_of_a_database_host() {
     let member = |id| format!("{id}a, started, db{id}, http://db{id}:2380, http://db{id}:2379, false\n");
     assert_eq!(lose(&(PATRONI.to_owned() + &[1, 2, 3].map(member).concat()), "db1")["verdict"], "fails over");
+}
+
+#[test]
+fn a_stale_member_does_not_hide_a_loss_of_writes() {
+    for (text, primary) in [
+        (REDIS.replace("lag=1,", "lag=40,"), "redis-1.."),
+        (REDIS.replace("voted-leader ?", "last-ok-ping-reply 6000"), "redis-1.."),
+        (PATRONI.replace("streaming", "in archive recovery"), "a"),
+    ] {
+        assert_eq!(lose(&text, primary)["loses_writes"], "yes", "{text}");
+    }
+}
+
+#[test]
+fn a_refused_connection_needs_the_member_list() {
+    let error = "Could not connect to Redis at 127.75.1.3:26379: Connection refused";
+    assert_refused(&format!("{REDIS}{error}"), "unidentified member");
+}
+
+#[test]
+fn a_replicas_file_does_not_name_the_source() {
+    let file = |id| mysql(u32::MAX) + &format!("2 rows in set\n[mysqld]\nreport_host=oak\nserver_id={id}");
+    assert_eq!([&names(&file(1))[0], &names(&file(2))[0]], ["oak", "db-1"]);
+}
+
+#[test]
+fn any_replica_may_be_the_only_semi_synchronous_one() {
+    let text = mysql(1_800_000).replace("clients 2", "clients 1");
+    assert!(lose(&text, "db-3")["warnings"].to_string().contains("may stall commits"));
+}
+
+#[test]
+fn an_unknown_port_does_not_choose_among_the_nodes_of_a_host() {
+    let text = kafka(2).replace("7@a:1", "7@kafka-1:1");
+    assert!(answer(&text, r#"{"steps": [{"lose": ["kafka-1:9094"]}]}"#).is_err());
 }

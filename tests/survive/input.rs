@@ -109,9 +109,28 @@ fn other_lines_are_reported_and_only_some_make_the_answer_uncertain() {
         ("zkServer.sh status failed", "depends"),
         ("zkServer.sh stop; zkServer.sh status", "depends"),
         ("$ docker stop b", "depends"),
+        ("ssh master-3 sudo poweroff", "depends"),
+        ("kubectl drain master-3", "depends"),
+        ("docker pause master-3", "depends"),
+        ("The third server is not running.", "depends"),
+        ("第三台服务器已经宕机。", "depends"),
     ] {
         let result = after(&format!("{ZOO}{line}"), "a").expect(line);
         assert_eq!(result["writes"], writes, "{line}");
         assert!(result["notes"].to_string().contains("Line 4: "), "{line}");
+    }
+}
+
+#[test]
+fn a_hidden_member_name_is_accepted() {
+    let text = ETCD.replace("started, 10.1.0.", "started, ip-10-1-0-");
+    assert_eq!(after(&text, "ip-10-1-0-2").expect("a member")["steps"][0]["lose"], json!(["etcd-2"]));
+}
+
+#[test]
+fn zero_turns_a_switch_off() {
+    for (value, count) in [(0, 0), (1, 1)] {
+        let imported = import(&format!("{ETCD}ETCD_UNSAFE_NO_FSYNC={value}")).expect("a cluster");
+        assert_eq!(imported.cluster.survey().warnings.len(), count);
     }
 }

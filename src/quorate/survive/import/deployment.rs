@@ -73,17 +73,12 @@ pub(super) fn refusal(text: &str) -> Option<Refusal> {
     // A file may deploy several systems, such as a database and its store.
     let advice = named_systems(&lower).map(|system| {
         let (name, id) = (system.name(), system.profile().id);
-        let commands: Vec<_> = system
-            .descriptor()
-            .deployment
-            .commands
-            .iter()
-            .map(|command| Words::each(|_| format!("`{command}`")))
-            .collect();
-        match (!commands.is_empty()).then(|| phrases::all_of(commands)) {
-            Some(commands) => words!("the output of {commands} (for {name})", commands, name),
-            None => words!("a cluster file with `system` set to `{id}` (for {name})", id, name),
+        let commands = system.descriptor().deployment.commands;
+        if commands.is_empty() {
+            return words!("a cluster file with `system` set to `{id}` (for {name})", id, name);
         }
+        let quoted = commands.iter().map(|command| phrases::name(&format!("`{command}`"))).collect();
+        words!("the output of {commands} (for {name})", commands = phrases::all_of(quoted), name)
     });
     let expected = advice.reduce(|first, second| words!("{first}, or {second}", first, second));
     let mut found = words!("{kind}, which does not show the state of the running cluster", kind);

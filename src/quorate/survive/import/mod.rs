@@ -166,12 +166,8 @@ fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
         None if unread::is_harmless(line.text) => Kind::Text,
         None => Kind::Configuration,
     };
-    let is_document = format.rank == DOCUMENT.rank;
-    let unread = if is_document {
-        0
-    } else {
-        unread::report(text, system.descriptor().changes, &classify, &mut report)
-    };
+    let (is_document, changes) = (format.rank == DOCUMENT.rank, system.descriptor().changes);
+    let unread = if is_document { 0 } else { unread::report(text, changes, &classify, &mut report) };
     cluster.assumptions.append(&mut report.assumptions);
     cluster.check()?;
     Ok((cluster, report, unread))

@@ -1,7 +1,7 @@
 //! The addresses of imported nodes. They are kept outside the cluster, so that no link or saved file contains them.
 
 use super::Report;
-use super::hosts::{host, is_same};
+use super::hosts::{after_credentials, host, is_same};
 use crate::survive::model::Cluster;
 use std::fmt;
 use std::net::Ipv6Addr;
@@ -30,17 +30,10 @@ pub(in crate::survive) fn collect(cluster: &Cluster, report: &Report) -> Vec<Add
     for node in &cluster.nodes {
         let site = node.site.filter(|_| report.sites_are_machines);
         let machine = site.map_or(node.machine(), |site| &cluster.sites[site]);
+        let reported = report.addresses.iter().chain(&report.aliases).filter(|(name, _)| *name == node.name);
         // A password may contain commas, so it is removed before a list is split.
-        let lists = report
-            .addresses
-            .iter()
-            .filter(|own| own.0 == node.name)
-            .filter_map(|own| own.1.rsplit('@').next());
-        for text in lists
-            .flat_map(|list| list.split('?').take(1))
-            .flat_map(|list| list.split(','))
-            .filter_map(authority)
-        {
+        let lists = reported.filter_map(|(_, list)| list.rsplit('@').next()?.split('?').next());
+        for text in lists.flat_map(|list| list.split(',')).filter_map(authority) {
             let own = Address {
                 node: node.name.clone(),
                 is_arbiter: node.arbiter,
@@ -60,8 +53,9 @@ pub(in crate::survive) fn find<'a>(all: &'a [Address], given: &str) -> Vec<&'a A
     let mut found: Vec<_> = all.iter().filter(|own| is_same(&own.text, given)).collect();
     let wanted = port(given);
     if wanted.is_some() {
-        // The input does not always show the port.
-        let known = wanted.filter(|_| found.iter().any(|own| port(&own.text) == wanted));
+        // The input does not always show the port, but that matters only if the host has several nodes.
+        let is_needed = found.iter().any(|own| port(&own.text) == wanted || own.node != found[0].node);
+        let known = wanted.filter(|_| is_needed);
         found.retain(|own| port(&own.text) == known);
     }
     let agree = |a: &Address, b: &Address| a.node == b.node || wanted.is_none() && is_same(&a.text, &b.text);
@@ -70,7 +64,7 @@ pub(in crate::survive) fn find<'a>(all: &'a [Address], given: &str) -> Vec<&'a A
 
 /// The host and port of an address or URL, if they are well-formed.
 pub(in crate::survive) fn authority(address: &str) -> Option<&str> {
-    let text = address.trim().rsplit("://").next()?.rsplit('@').next()?.split(['/', '?']).next()?;
+    let text = after_credentials(address.trim()).split(['/', '?']).next()?;
     let name = port(text).and(text.rsplit_once(':')).map_or(text, |(name, _)| name);
     let is_valid = name.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok()
         || !name.contains("..") && name.chars().all(|c| c.is_alphanumeric() || "-._".contains(c));

@@ -1,5 +1,7 @@
 //! Recognises a command that was copied without its prompt. Only queries count, as others may change the cluster.
 
+use super::settings::is_among;
+
 /// The programs that print what importers read, and those that run them elsewhere.
 const PROGRAMS: &str = "sudo ssh docker docker-compose podman kubectl oc time watch cd ls cat grep egrep head tail \
     less echo printf curl etcdctl consul pvecm pcs corosync-quorumtool zkCli zkServer zookeeper-shell mongo mongosh \
@@ -7,9 +9,10 @@ const PROGRAMS: &str = "sudo ssh docker docker-compose podman kubectl oc time wa
     kafka-broker-api-versions kafka-cluster";
 /// The words that make such a command a query, and those that prevent it.
 const QUERIES: &str = "cd ls cat grep egrep head tail status health list members nodes describe show select get \
-    info role conf config topology master masters replicas slaves sentinels ckquorum quorumtool version \
-    versions validators genesis commit srvr stat mntr less";
-const CHANGES: &str = "set add remove delete alter edit reconfig stop kill restart";
+    info role conf config topology master masters replicas slaves sentinels ckquorum corosync-quorumtool version \
+    validators genesis commit srvr stat mntr less list-peers get-config show-config \
+    get-master-addr-by-name kafka-broker-api-versions list-endpoints";
+const CHANGES: &str = "set add remove delete alter edit reconfig stop kill restart reboot poweroff drain";
 /// The first two words of queries that are typed into a database's own shell.
 const STATEMENTS: &str = "sentinel get-master-addr-by-name,info replication,info sentinel,config get,sentinel master,\
     sentinel masters,sentinel replicas,sentinel slaves,sentinel sentinels,sentinel ckquorum,get /zookeeper/config";
@@ -18,16 +21,23 @@ const MONGODB: [&str; 4] =
 /// The words with which a program or a person reports a failure.
 const FAILURES: &str =
     "down dead offline stopped crashed unreachable unhealthy failed error refused cannot unable";
+const FAILURES_ZH: &str =
+    "宕机 挂了 挂掉 离线 掉线 停止 停机 崩溃 失败 失联 无法 不可用 不可达 未运行 没有运行";
+/// The words that report a failure when they are negated.
+const STATES: &str = "run* respond* reachable healthy available work* start* serving up";
 
+/// Whether a text has a word or an option from a list. A compound such as `master-3` or `dead-letter` is one word.
 fn mentions(text: &str, list: &str) -> bool {
-    text.split(|c: char| !c.is_alphanumeric())
-        .any(|word| list.split(' ').any(|own| own.eq_ignore_ascii_case(word)))
+    let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '-');
+    words.any(|word| is_among(&word.trim_matches('-').to_lowercase(), list))
 }
 
 /// Whether a line reports an error or a failed member, rather than asking about one.
 pub(super) fn reports_failure(text: &str) -> bool {
-    // A compound such as `dead-letter` is a name.
-    mentions(&text.replace('-', ""), FAILURES) && !mentions(text, "if when") && !text.ends_with('?')
+    let is_negated = mentions(&text.replace("n't", " not"), "not longer") && mentions(text, STATES);
+    let is_question = mentions(text, "if when") || text.contains("如果") || text.ends_with(['?', '？']);
+    let is_in_chinese = FAILURES_ZH.split(' ').any(|word| text.contains(word));
+    (mentions(text, FAILURES) || is_negated || is_in_chinese) && !is_question
 }
 
 pub(super) fn is_query(text: &str) -> bool {
@@ -40,21 +50,15 @@ pub(super) fn is_query(text: &str) -> bool {
     let Some(first) = words.next().filter(|_| !text.starts_with(['#', '"'])) else { return false };
     let program = first.rsplit('/').next().unwrap_or(first).trim_end_matches(".sh");
     let is_option = |word: &str| word.starts_with('-') || word.parse::<u16>().is_ok();
-    let opens_shell = || {
-        words
-            .clone()
-            .zip([first].into_iter().chain(words.clone()))
-            .all(|(word, before)| is_option(word) || ["-h", "-u", "-U", "-a", "--host"].contains(&before))
-    };
+    let mut arguments = words.clone().zip([first].into_iter().chain(words.clone()));
+    let opens_shell = is_among(program, "redis-cli valkey-cli mongosh mysql psql")
+        && text.contains(" -")
+        && arguments.all(|(word, before)| is_option(word) || is_among(before, "-h -u -U -a --host"));
     let start = [first, words.clone().next().unwrap_or_default()].join(" ");
     let is_known = STATEMENTS.split(',').any(|own| own.eq_ignore_ascii_case(start.trim_end()))
-        || MONGODB
-            .iter()
-            .any(|own| text.split_once(" = ").map_or(text, |own| own.1).trim_end_matches(';') == *own)
-        || ["redis-cli", "valkey-cli", "mongosh", "mysql", "psql"].contains(&program)
-            && text.contains(" -")
-            && opens_shell()
+        || MONGODB.contains(&text.split_once(" = ").map_or(text, |own| own.1).trim_end_matches(';'))
+        || opens_shell
         || text.ends_with(';') && mentions(first, "show select")
-        || PROGRAMS.split(' ').any(|own| own == program) && mentions(text, QUERIES);
-    is_known && !mentions(text, CHANGES) && !reports_failure(text)
+        || is_among(program, PROGRAMS) && mentions(text, QUERIES);
+    is_known && !mentions(&text.replace('-', " "), CHANGES) && !reports_failure(text)
 }

@@ -44,11 +44,9 @@ impl Files {
         if let Found::Value(found) = &mut refusal.found {
             *found = self.locate(found);
         }
-        Refusal {
-            path: self.locate_in(&refusal.path, Lang::En),
-            expected: self.locate(&refusal.expected),
-            ..refusal
-        }
+        refusal.path = self.locate_in(&refusal.path, Lang::En);
+        refusal.expected = self.locate(&refusal.expected);
+        refusal
     }
 
     fn locate_in(&self, mut rest: &str, lang: Lang) -> String {
@@ -59,17 +57,12 @@ impl Files {
             let file = self.names.iter().rfind(|(_, before)| *before < number);
             let located = file.and_then(|(name, before)| {
                 let line = number - before;
-                if lang == Lang::En {
-                    // A range names its file once.
-                    let file = if rest[end..].starts_with(" to line ") {
-                        String::new()
-                    } else {
-                        format!(" of {name}")
-                    };
-                    (start.ends_with("Line ") || start.ends_with("line "))
-                        .then(|| format!("{start}{line}{file}"))
-                } else if start == " 行至第 " {
+                let is_line = lang == Lang::En && (start.ends_with("Line ") || start.ends_with("line "));
+                // A range names its file once.
+                if is_line && rest[end..].starts_with(" to line ") || start == " 行至第 " {
                     Some(format!("{start}{line}"))
+                } else if lang == Lang::En {
+                    is_line.then(|| format!("{start}{line} of {name}"))
                 } else {
                     let start = start.strip_suffix("第 ").filter(|_| rest[end..].starts_with(" 行"))?;
                     let space = if start.ends_with(char::is_alphabetic) { " " } else { "" };

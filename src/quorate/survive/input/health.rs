@@ -41,7 +41,7 @@ pub(in crate::survive) fn check_fsync(text: &str, name: &str, value: &str, repor
     for line in lines(text).filter(|line| !line.text.starts_with(['#', '!'])) {
         let all = letters(line.text);
         let Some((_, rest)) = all.rsplit_once(&key) else { continue };
-        if rest.strip_prefix(value).is_some_and(|rest| !rest.starts_with("false")) {
+        if rest.strip_prefix(value).is_some_and(|rest| !rest.starts_with("false") && rest != "0") {
             report.assume(&UNSYNCED, name);
         }
         // A longer line may have other settings.

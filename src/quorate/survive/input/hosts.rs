@@ -7,19 +7,17 @@ use std::net::IpAddr;
 /// The maximum number of addresses that are compared in pairs.
 const COMPARED_MAX: usize = 256;
 
+/// An address or URL from its host on.
+pub(super) fn after_credentials(address: &str) -> &str {
+    address.rsplit("://").flat_map(|rest| rest.rsplit('@')).next().unwrap_or_default()
+}
+
 /// The host part of an address or URL. It is empty for a wildcard or a template.
 pub(in crate::survive) fn host(address: &str) -> String {
-    let rest = address
-        .rsplit("://")
-        .next()
-        .and_then(|rest| rest.rsplit('@').next()?.split('/').next())
-        .unwrap_or_default();
+    let rest = after_credentials(address).split('/').next().unwrap_or_default();
     let is_bare = rest.ends_with(']') || rest.parse::<IpAddr>().is_ok();
-    let host = rest
-        .rsplit_once(':')
-        .filter(|_| !is_bare)
-        .map_or(rest, |(host, _)| host)
-        .trim_matches(['[', ']', '.']);
+    let host = rest.rsplit_once(':').filter(|_| !is_bare).map_or(rest, |(host, _)| host);
+    let host = host.trim_matches(['[', ']', '.']);
     match host.parse::<IpAddr>().map_or_else(|_| host.to_lowercase(), |ip| ip.to_string()).as_str() {
         "127.0.0.1" | "::1" => "localhost".into(),
         "0.0.0.0" | "::" => String::new(),

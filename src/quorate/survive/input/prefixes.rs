@@ -2,26 +2,14 @@
 //!
 //! Most prefixes could also be data, so they are removed only if every line of a command's output has one.
 
+use super::settings::is_among;
 use super::source::Line;
 use super::unread::is_prose;
 
 /// The maximum number of nested prefixes.
 const DEPTH_MAX: usize = 4;
 
-const EXTENSIONS: [&str; 12] = [
-    ".conf",
-    ".cfg",
-    ".cnf",
-    ".yml",
-    ".yaml",
-    ".properties",
-    ".json",
-    ".txt",
-    ".out",
-    ".dynamic",
-    ".env",
-    ".hcl",
-];
+const EXTENSIONS: &str = "conf cfg cnf yml yaml properties json txt out dynamic env hcl";
 
 /// Splits a line into the label in its prefix, such as a line number, and the rest.
 type Split = fn(&str) -> Option<(&str, &str)>;
@@ -120,7 +108,8 @@ fn cat_number(line: &str) -> Option<(&str, &str)> {
 /// `zoo.cfg:`, `zoo.cfg:12:` or `zoo.cfg-12-`.
 fn file_name(line: &str) -> Option<(&str, &str)> {
     let mut splits = line.match_indices([':', '-']).take(16).map(|(at, _)| line.split_at(at));
-    let (name, rest) = splits.find(|(name, _)| EXTENSIONS.iter().any(|end| name.ends_with(end)))?;
+    let is_file = |name: &str| name.rsplit_once('.').is_some_and(|(_, end)| is_among(end, EXTENSIONS));
+    let (name, rest) = splits.find(|(name, _)| is_file(name))?;
     let rest = grep_number(&rest[1..]).map(|(_, rest)| rest).or(rest.strip_prefix(':'))?;
     is_path(name).then_some((name, rest))
 }

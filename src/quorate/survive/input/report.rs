@@ -16,6 +16,8 @@ pub(in crate::survive) struct Report {
     pub assumptions: Vec<String>,
     /// Pairs of a node's name and one of its addresses, as the input spells it.
     pub addresses: Vec<(String, String)>,
+    /// Pairs of a node's name and the private name that it replaces. They are accepted like addresses.
+    pub aliases: Vec<(String, String)>,
     /// Whether the importer has made a site of each machine.
     pub sites_are_machines: bool,
     /// The words of the text, in lower case.
@@ -38,6 +40,12 @@ impl Report {
     /// Records an address, URL or host name of the node with this final name. It never reaches the cluster.
     pub fn address(&mut self, name: &str, address: &str) {
         self.addresses.push((name.into(), address.into()));
+    }
+
+    /// Records the names that the input gives these nodes, where they had to be hidden.
+    pub fn original_names<'a>(&mut self, nodes: &[Member], originals: impl Iterator<Item = &'a str>) {
+        let hidden = nodes.iter().zip(originals).filter(|(_, name)| names::public(name).is_none());
+        self.aliases.extend(hidden.map(|(node, name)| (node.name.clone(), name.into())));
     }
 
     /// Returns a made-up name such as `db-2`, or `db-b` if the input contains `db-2`, which may be another machine.

@@ -43,7 +43,7 @@ pub(in crate::survive) fn refuse(line: Line<'_>, expected: Words) -> Refusal {
     refuse_line(line.number, expected, words!("something else"))
 }
 
-/// Whether a line is a comment. A root prompt looks like one.
-pub(in crate::survive) fn is_comment(line: Line<'_>) -> bool {
-    line.text.starts_with('#')
+/// Whether a space-separated list contains a key. A trailing `*` matches any suffix.
+pub(in crate::survive) fn is_among(key: &str, list: &str) -> bool {
+    list.split(' ').any(|own| own.strip_suffix('*').map_or(own == key, |start| key.starts_with(start)))
 }

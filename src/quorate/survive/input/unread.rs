@@ -22,9 +22,9 @@ const BANNERS: [&str; 12] = [
 
 /// Commands that change a cluster of any system.
 #[rustfmt::skip]
-const COMMON_CHANGES: [&str; 9] = [
+const COMMON_CHANGES: [&str; 13] = [
     "systemctl stop", "systemctl kill", "docker stop", "docker kill", "compose stop", "delete pod", "pkill",
-    "cluster stop", "zkserver sh stop",
+    "cluster stop", "zkserver sh stop", "poweroff", "sudo reboot", "sudo shutdown", "kubectl drain",
 ];
 
 /// What an unread line appears to be.

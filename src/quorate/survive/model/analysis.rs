@@ -4,7 +4,7 @@
 //! could describe. If they disagree, the result depends on the facts in which they differ.
 
 use super::durability::{Durability, Risk};
-use super::facts::{Assumed, Doubts, LAST_LIST, ONE_ADDRESS, Scope};
+use super::facts::{Assumed, Doubts, Scope};
 use super::finding::{Finding, Verdict};
 use super::rule::Rule;
 use super::{Answer, Cluster, Outcome, Step, phrases};
@@ -51,6 +51,8 @@ pub(in crate::survive) struct Analysis<'a> {
     assumed: Vec<Assumed<'a>>,
     /// Each alternative comes after those that differ in a subset of its assumptions.
     alternatives: Vec<Alternative>,
+    /// The rule if the members that count as down are only stale. They then allow failovers that can lose writes.
+    revived: Option<Box<dyn Rule>>,
 }
 
 impl<'a> Analysis<'a> {
@@ -65,12 +67,8 @@ impl<'a> Analysis<'a> {
                     break;
                 }
                 for cluster in (own.fact.alternatives)(base, own.subject) {
-                    let rule = cluster.checked_rule().ok();
-                    added.extend(rule.map(|rule| Alternative {
-                        differs: differs | 1 << index,
-                        cluster,
-                        rule,
-                    }));
+                    let Ok(rule) = cluster.checked_rule() else { continue };
+                    added.push(Alternative { differs: differs | 1 << index, cluster, rule });
                 }
             }
             alternatives.append(&mut added);
@@ -79,7 +77,7 @@ impl<'a> Analysis<'a> {
         if rule.judge(&[]).verdict.writes() {
             alternatives.retain(|other| other.rule.judge(&[]).verdict.writes());
         }
-        Ok(Self { cluster, rule, assumed, alternatives })
+        Ok(Self { cluster, rule, assumed, alternatives, revived: cluster.revived_rule() })
     }
 
     pub fn assumptions(&self) -> Vec<Assumption> {
@@ -111,7 +109,7 @@ impl<'a> Analysis<'a> {
 
     /// What every answer must mention, even if it changes no result.
     pub fn warnings(&self) -> Vec<Words> {
-        let stated = self.assumed.iter().filter(|own| [LAST_LIST.id, ONE_ADDRESS.id].contains(&own.fact.id));
+        let stated = self.assumed.iter().filter(|own| own.fact.is_always_shown);
         stated.map(Assumed::text).chain(self.rule.warnings(self.cluster)).collect()
     }
 
@@ -130,15 +128,12 @@ impl<'a> Analysis<'a> {
     /// The assumptions that could change whether writes are accepted, given the rule's verdict on these steps.
     pub fn doubts(&self, steps: &[Step], verdict: Verdict) -> Doubts {
         let writes = |verdict: Verdict| verdict.outcome(self.cluster.system).writes;
-        let applies = |scope| {
-            verdict.writes()
-                && !steps.is_empty()
-                && match scope {
-                    Scope::Nothing | Scope::Data => false,
-                    Scope::Failovers => self.rule.has_failed_over(steps),
-                    Scope::When(test) => test(self.cluster, steps),
-                    Scope::Everything => true,
-                }
+        let applies = |scope| match scope {
+            _ if !verdict.writes() || steps.is_empty() => false,
+            Scope::Nothing | Scope::Data => false,
+            Scope::Failovers => self.rule.has_failed_over(steps),
+            Scope::When(test) => test(self.cluster, steps),
+            Scope::Everything => true,
         };
         self.blame(&applies, &|other| writes(other.rule.judge(steps).verdict) != writes(verdict))
     }
@@ -150,15 +145,12 @@ impl<'a> Analysis<'a> {
 
     /// The assumptions on which it depends that the last step loses no acknowledged write.
     pub fn data_doubts(&self, steps: &[Step]) -> Doubts {
-        if self.assumed.is_empty()
-            || steps.is_empty()
-            || Risk::of(self.cluster, self.rule.as_ref(), steps) != Risk::Safe
-        {
+        let is_safe = |cluster: &Cluster, rule: &dyn Rule| Risk::of(cluster, rule, steps) == Risk::Safe;
+        if self.assumed.is_empty() || steps.is_empty() || !is_safe(self.cluster, self.rule.as_ref()) {
             return 0;
         }
-        self.blame(&|scope| matches!(scope, Scope::Data | Scope::Everything), &|other| {
-            Risk::of(&other.cluster, other.rule.as_ref(), steps) != Risk::Safe
-        })
+        let applies = |scope| matches!(scope, Scope::Data | Scope::Everything);
+        self.blame(&applies, &|other| !is_safe(&other.cluster, other.rule.as_ref()))
     }
 
     fn among(&self, doubts: Doubts) -> impl Iterator<Item = &Assumed<'a>> {
@@ -188,8 +180,11 @@ impl<'a> Analysis<'a> {
             }
             _ => words!("To narrow this down, add the output of `{command}`.", command),
         };
-        let facts = phrases::one_of(self.among(doubts).map(|own| (own.fact.name)(own.subject)).collect());
-        Some(words!("* Likely, unless the assumption about {facts} is wrong. {step}", facts, step))
+        Some(words!(
+            "* Likely, unless an assumption is wrong about {facts}. {step}",
+            facts = self.names(doubts),
+            step
+        ))
     }
 
     pub fn outcome(&self, steps: &[Step]) -> Outcome {
@@ -212,9 +207,21 @@ impl<'a> Analysis<'a> {
         Assessment { finding, outcome, verdict, likely, why, doubts: doubts | self.data_doubts(steps) }
     }
 
+    /// The rule that decides what the last step does to acknowledged writes.
+    pub fn data_rule(&self, steps: &[Step]) -> &dyn Rule {
+        self.revived.as_ref().filter(|own| own.sole_holders(steps).is_some()).unwrap_or(&self.rule).as_ref()
+    }
+
     /// The effect on acknowledged writes at the start, and after each step.
     pub fn durability_after_each(&self, steps: &[Step]) -> Vec<Durability> {
         let (mut all, mut doubts) = (Durability::after_each(self.cluster, self.rule.as_ref(), steps), 0);
+        let revived = self.revived.iter().flat_map(|own| Durability::after_each(self.cluster, &**own, steps));
+        for (own, other) in all.iter_mut().zip(revived) {
+            if own.loses != Answer::Yes && other.loses == Answer::Yes {
+                let cause = words!("A member that counts as down may still take part in a failover.");
+                *own = Durability { why: phrases::then(cause, other.why), ..other };
+            }
+        }
         for (count, own) in all.iter_mut().enumerate() {
             doubts |= self.data_doubts(&steps[..count]);
             if own.loses == Answer::No && doubts != 0 {
@@ -237,6 +244,15 @@ fn starred(verdict: &Words) -> Words {
 }
 
 impl Cluster {
+    fn revived_rule(&self) -> Option<Box<dyn Rule>> {
+        // Without partitions, the first running server is the primary, which must stay the same.
+        let primary = self.nodes.iter().position(|node| node.started && !node.arbiter)?;
+        let can_return = |at: usize| at > primary || self.nodes[at].arbiter || !self.partitions.is_empty();
+        let down = Vec::from_iter((0..self.nodes.len()).filter(|&at| self.nodes[at].down && can_return(at)));
+        let applies = self.system.fails_over() && !down.is_empty();
+        applies.then(|| self.with_nodes(&down, |node| node.started = true))?.rule().ok()
+    }
+
     /// Whether the cluster accepts writes after these steps, and no assumption could change what happens to them.
     #[cfg(feature = "cli")]
     pub(crate) fn is_certain_to_survive(&self, steps: &[Step]) -> bool {

@@ -22,6 +22,11 @@ pub(in crate::survive) fn each(mut places: Places) -> impl Iterator<Item = usize
     })
 }
 
+/// The places of a set that pass a test.
+pub(in crate::survive) fn such(places: Places, test: impl Fn(usize) -> bool) -> Places {
+    each(places).filter(|place| test(*place)).fold(0, |all, place| all | 1 << place)
+}
+
 impl Member {
     /// Its site, or [`NOWHERE`].
     pub(in crate::survive) fn place(&self) -> usize {
@@ -166,6 +171,17 @@ impl Weights {
         let mut nodes: Vec<usize> = (0..self.nodes.len()).filter(|node| self.nodes[*node].1 > 0).collect();
         nodes.sort_by_key(|node| u128::MAX - self.nodes[*node].1);
         nodes
+    }
+
+    /// The fewest running nodes without which less than `need` is left.
+    pub fn breaking(&self, need: u128) -> Vec<usize> {
+        let mut left = self.whole.all();
+        let is_needed = |node: &usize| {
+            let was_met = left >= need;
+            left -= self.of(*node);
+            was_met
+        };
+        self.heaviest().into_iter().take_while(is_needed).collect()
     }
 
     /// The weight of a node that was started.

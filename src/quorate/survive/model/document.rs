@@ -74,10 +74,12 @@ impl Cluster {
     #[must_use]
     pub fn to_value(&self) -> Value {
         let nodes: Vec<Value> = self.nodes.iter().map(|node| self.node_value(node)).collect();
+        let latency = |latency: &Latency| {
+            let between = latency.between.map(|site| self.sites.get(site));
+            json!({"between": between, "delay": number(latency.delay.as_ms())})
+        };
         let mut document = json!({"system": self.system.id(), "nodes": nodes});
-        if !self.title.is_empty() {
-            document["title"] = json!(self.title);
-        }
+        set_unless_empty(&mut document, "title", json!(self.title));
         let mut named = Vec::new();
         for site in self.nodes.iter().filter_map(|node| node.site) {
             if !named.contains(&site) {
@@ -87,22 +89,11 @@ impl Cluster {
         if !named.into_iter().eq(0..self.sites.len()) {
             document["sites"] = json!(self.sites);
         }
-        if !self.latencies.is_empty() {
-            let written = |latency: &Latency| {
-                let between = latency.between.map(|site| self.sites.get(site));
-                json!({"between": between, "delay": number(latency.delay.as_ms())})
-            };
-            document["latencies"] = self.latencies.iter().map(written).collect();
-        }
-        if !self.options.is_empty() {
-            document["options"] = self.options.clone().into();
-        }
-        if !self.assumptions.is_empty() {
-            document["assumptions"] = json!(self.assumptions);
-        }
-        if !self.partitions.is_empty() {
-            document["partitions"] = self.partitions.iter().map(Partition::to_value).collect();
-        }
+        set_unless_empty(&mut document, "latencies", self.latencies.iter().map(latency).collect());
+        set_unless_empty(&mut document, "options", json!(self.options));
+        set_unless_empty(&mut document, "assumptions", json!(self.assumptions));
+        let partitions = self.partitions.iter().map(Partition::to_value).collect();
+        set_unless_empty(&mut document, "partitions", partitions);
         document
     }
 
@@ -148,9 +139,13 @@ impl Cluster {
             ("nosync", node.nosync.then_some(Value::Bool(true))),
             ("lag", (node.lag > 0).then(|| Stake::from(node.lag).to_json())),
         ];
-        Value::Object(
-            fields.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect(),
-        )
+        fields.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+    }
+}
+
+pub(super) fn set_unless_empty(object: &mut Value, name: &str, value: Value) {
+    if ![json!(""), json!([]), json!({})].contains(&value) {
+        object[name] = value;
     }
 }
 

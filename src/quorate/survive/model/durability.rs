@@ -55,22 +55,20 @@ impl Durability {
         let none = Words::default();
         let (loses, verdict, why) = match Risk::of(cluster, rule, steps) {
             Risk::Loss => {
-                let holders = rule.sole_holders(steps).unwrap_or_default();
-                let names = phrases::all_of(
-                    holders.iter().map(|node| phrases::name(&cluster.nodes[*node].name)).collect(),
-                );
+                let names = cluster.list(&rule.sole_holders(steps).unwrap_or_default());
                 let why = words!(
                     "An acknowledged write may exist only on {names}, and the cluster continues without it.",
                     names
                 );
-                (
-                    Answer::Yes,
-                    words!("can lose acknowledged writes"),
-                    phrases::then(why, rule.window(steps).unwrap_or_default()),
-                )
+                let window = rule.window(steps).unwrap_or_default();
+                (Answer::Yes, words!("can lose acknowledged writes"), phrases::then(why, window))
             }
             Risk::Unfenced => (Answer::Depends, words!("can lose data without fencing"), none),
-            Risk::NoCopy => (Answer::Depends, words!("loses data unless a disk is recovered"), none),
+            Risk::NoCopy => (
+                Answer::Depends,
+                words!("loses data unless a disk is recovered"),
+                recovery_risk(cluster.system),
+            ),
             Risk::IfForced => (Answer::Depends, rule.data_at_risk(), recovery_risk(cluster.system)),
             Risk::Safe => (Answer::No, rule.data_kept(), none),
             Risk::NoData => (Answer::NotApplicable, none.clone(), none),

@@ -38,13 +38,8 @@ impl Cluster {
             arbiters += usize::from(node.arbiter);
             nodes.push(node);
         }
-        let mut cluster = Self {
-            system,
-            nodes,
-            options: serde_json::Map::new(),
-            assumptions: self.common_assumptions(),
-            ..self.clone()
-        };
+        let mut cluster = Self { system, nodes, assumptions: self.common_assumptions(), ..self.clone() };
+        cluster.options.clear();
         cluster.partitions.clear();
         if system.fails_over() {
             cluster.complete_failover();
@@ -118,9 +113,8 @@ impl Cluster {
             self.sites.push(site.trim().to_owned());
         }
         for name in names.split(',').map(str::trim) {
-            let node = self.nodes.iter().position(|node| node.name == name);
-            let node =
-                node.ok_or_else(|| refuse(name, words!("a node ({nodes})", nodes = self.node_names(name))))?;
+            let unknown = || refuse(name, words!("a node ({nodes})", nodes = self.node_names(name)));
+            let node = self.index_of(name).ok_or_else(unknown)?;
             if self.nodes[node].site.replace(index).is_some_and(|before| before != index) {
                 return Err(refuse(name, words!("a node that has no site yet")));
             }
@@ -146,14 +140,13 @@ impl Cluster {
 
     /// The first name of this stem and a number that no node, site or rack has.
     pub(in crate::survive) fn fresh_name(&self, stem: &str) -> String {
-        let is_free = |name: &String| {
-            !self.sites.contains(name)
-                && self
-                    .nodes
-                    .iter()
-                    .all(|node| node.name != *name && node.rack != *name && node.host != *name)
-        };
+        let taken = || self.nodes.iter().flat_map(|node| [&node.name, &node.rack, &node.host]);
+        let is_free = |name: &String| taken().chain(&self.sites).all(|own| own != name);
         (1..u32::MAX).map(|number| format!("{stem}{number}")).find(is_free).unwrap_or_default()
+    }
+
+    pub(in crate::survive) fn index_of(&self, name: &str) -> Option<usize> {
+        self.nodes.iter().position(|node| node.name == name)
     }
 
     /// The nodes at a site, or those without one.

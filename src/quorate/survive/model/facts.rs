@@ -4,7 +4,7 @@
 //! `unused:oraclePath`.
 
 use super::check::{check_name, refusal};
-use super::{Cluster, Step, phrases};
+use super::{Cluster, Member, Step, phrases};
 use crate::scenario::{Place, Refusal, Words, words};
 use serde_json::Value;
 
@@ -42,26 +42,58 @@ pub(in crate::survive) struct Fact {
     /// What else the cluster could be. Existing nodes and sites must keep their indices.
     pub alternatives: fn(&Cluster, &str) -> Vec<Cluster>,
     pub scope: Scope,
+    /// Whether every answer states the assumption, even if it changes no result.
+    pub is_always_shown: bool,
 }
 
 impl Fact {
-    /// An assumption that is stated but changes no result.
     pub const fn new(id: &'static str, name: fn(&str) -> Words, assumption: fn(&str) -> Words) -> Self {
+        Self::named(id, name).assuming(assumption)
+    }
+
+    /// A fact that is not modelled and changes no result. The methods below refine it.
+    pub const fn named(id: &'static str, name: fn(&str) -> Words) -> Self {
         Self {
             id,
             name,
-            assumption,
+            assumption: |name| {
+                words!("Quorate does not model `{name}`, and assumes that it has no effect.", name)
+            },
             command: "",
             is_open: |_, _| true,
             alternatives: |_, _| Vec::new(),
             scope: Scope::Nothing,
+            is_always_shown: false,
         }
+    }
+
+    pub const fn assuming(self, assumption: fn(&str) -> Words) -> Self {
+        Self { assumption, ..self }
+    }
+
+    pub const fn settled_by(self, command: &'static str) -> Self {
+        Self { command, ..self }
+    }
+
+    pub const fn open_while(self, is_open: fn(&Cluster, &str) -> bool) -> Self {
+        Self { is_open, ..self }
+    }
+
+    pub const fn otherwise(self, alternatives: fn(&Cluster, &str) -> Vec<Cluster>) -> Self {
+        Self { alternatives, ..self }
+    }
+
+    pub const fn affecting(self, scope: Scope) -> Self {
+        Self { scope, ..self }
+    }
+
+    pub const fn always_shown(self) -> Self {
+        Self { is_always_shown: true, ..self }
     }
 }
 
 /// A setting or command that could change any result. Its name is the subject.
-pub(in crate::survive) const UNUSED: Fact =
-    Fact { scope: Scope::Everything, ..Fact::new("unused", phrases::name, not_modelled) };
+pub(in crate::survive) const UNUSED: Fact = Fact::named("unused", phrases::name).affecting(Scope::Everything);
 /// A setting that could prevent a failover.
 pub(in crate::survive) const UNUSED_FOR_FAILOVER: Fact =
     Fact { id: "unused-for-failover", scope: Scope::Failovers, ..UNUSED };
@@ -70,89 +102,73 @@ pub(in crate::survive) const UNUSED_FOR_DATA: Fact =
     Fact { id: "unused-for-data", scope: Scope::Data, ..UNUSED };
 
 /// Lines that look like configuration, but that no importer understood.
-pub(in crate::survive) const UNREAD: Fact = Fact {
-    id: "unread-lines",
-    name: |_| words!("unrecognised lines"),
-    assumption: |_| {
+pub(in crate::survive) const UNREAD: Fact = Fact::named("unread-lines", |_| words!("unrecognised lines"))
+    .assuming(|_| {
         words!(
             "Some lines of the input were not recognised and are assumed to have no effect. Correct or remove them, then import the input again."
         )
-    },
-    ..UNUSED
-};
+    })
+    .affecting(Scope::Everything);
 /// Input for a second system. Its name is the subject.
-pub(in crate::survive) const OTHER_SYSTEM: Fact = Fact {
-    id: "other-system",
-    name: |name| words!("the {name} cluster", name),
-    assumption: |name| {
+pub(in crate::survive) const OTHER_SYSTEM: Fact = Fact::named("other-system", |name| words!("the {name} cluster", name))
+    .assuming(|name| {
         words!(
             "The input also describes {name}, which is assumed not to affect this cluster. Import each system separately.",
             name
         )
-    },
-    ..UNUSED
-};
+    })
+    .affecting(Scope::Everything);
 /// A command or setting that may be newer than the member list. Its keywords are the subject.
-pub(in crate::survive) const CHANGE: Fact = Fact {
-    id: "change",
-    name: |name| words!("the effect of “{name}”", name),
-    assumption: |name| {
+pub(in crate::survive) const CHANGE: Fact = Fact::named("change", |name| words!("the effect of “{name}”", name))
+    .assuming(|name| {
         words!(
             "The input contains “{name}”, which is assumed to have no effect. Paste only the current state of the cluster.",
             name
         )
-    },
-    ..UNUSED
-};
+    })
+    .affecting(Scope::Everything);
 /// A member list that may combine several clusters.
-pub(in crate::survive) const ONE_CLUSTER: Fact = Fact {
-    id: "one-cluster",
-    name: |_| words!("whether the members form one cluster"),
-    assumption: |_| {
+pub(in crate::survive) const ONE_CLUSTER: Fact = Fact::named("one-cluster", |_| words!("whether the members form one cluster"))
+    .assuming(|_| {
         words!(
             "All listed members are assumed to belong to one cluster. To confirm this, paste a single unedited member list."
         )
-    },
-    ..UNUSED
-};
+    })
+    .affecting(Scope::Everything);
 /// Several member lists that differ.
-pub(in crate::survive) const LAST_LIST: Fact = Fact::new(
-    "last-list",
-    |_| words!("which member list is current"),
-    |_| words!("The input has several different member lists. The last one is assumed to be current."),
-);
+pub(in crate::survive) const LAST_LIST: Fact =
+    Fact::named("last-list", |_| words!("which member list is current"))
+        .assuming(|_| {
+            words!("The input has several different member lists. The last one is assumed to be current.")
+        })
+        .always_shown();
 /// Some voters, but not all, have the same address.
-pub(in crate::survive) const SHARED_ADDRESS: Fact = Fact {
-    id: "shared-address",
-    name: |_| words!("whether voters share a machine"),
-    assumption: |_| {
+pub(in crate::survive) const SHARED_ADDRESS: Fact = Fact::named("shared-address", |_| words!("whether voters share a machine"))
+    .assuming(|_| {
         words!(
             "Some voters have the same address, but are assumed to fail independently. If they share a machine, put them in one site and check the loss of that site, then confirm this assumption."
         )
-    },
-    ..UNUSED
-};
+    })
+    .affecting(Scope::Everything);
 /// All voters have the same address, as in a test cluster or a redacted list.
-pub(in crate::survive) const ONE_ADDRESS: Fact = Fact::new("one-address", SHARED_ADDRESS.name, |_| {
+pub(in crate::survive) const ONE_ADDRESS: Fact = Fact::named("one-address", SHARED_ADDRESS.name)
+    .assuming(|_| {
     words!(
         "All voters have the same address, but are assumed to fail independently. If they share a machine, losing it stops the cluster."
-    )
-});
+        )
+    })
+    .always_shown();
 
 /// A sign that some member is down or stale, which does not identify the member. Each system has its own ID for it.
-pub(in crate::survive) const UNHEALTHY: Fact = Fact {
-    id: "unhealthy",
-    name: |_| words!("whether all voters are running"),
-    assumption: |_| words!("The input suggests that a voter is down, but it is assumed to be running."),
-    ..UNUSED
-};
+pub(in crate::survive) const UNHEALTHY: Fact =
+    Fact::named("unhealthy", |_| words!("whether all voters are running"))
+        .assuming(|_| words!("The input suggests that a voter is down, but it is assumed to be running."))
+        .affecting(Scope::Everything);
 /// A setting that acknowledges writes before they are on disk. Its name is the subject.
-pub(in crate::survive) const UNSYNCED: Fact = Fact {
-    id: "unsynced",
-    name: |name| words!("power failures ({name})", name),
-    assumption: |_| words!("The results assume that no node loses power."),
-    ..UNUSED_FOR_DATA
-};
+pub(in crate::survive) const UNSYNCED: Fact =
+    Fact::named("unsynced", |name| words!("power failures ({name})", name))
+        .assuming(|_| words!("The results assume that no node loses power."))
+        .affecting(Scope::Data);
 
 /// The facts that apply to every system.
 const COMMON: &[Fact] = &[
@@ -168,10 +184,6 @@ const COMMON: &[Fact] = &[
     SHARED_ADDRESS,
     ONE_ADDRESS,
 ];
-
-fn not_modelled(name: &str) -> Words {
-    words!("Quorate does not model `{name}`, and assumes that it has no effect.", name)
-}
 
 /// One entry of [`Cluster::assumptions`].
 #[derive(Clone, Copy)]
@@ -197,18 +209,13 @@ impl Cluster {
         self.system.profile().facts.iter().chain(COMMON)
     }
 
-    fn assumed<'a>(&self, id: &'a str) -> Option<Assumed<'a>> {
-        let (kind, subject) = id.split_once(':').unwrap_or((id, ""));
-        self.facts().find(|fact| fact.id == kind).map(|fact| Assumed { id, fact, subject })
-    }
-
     /// The assumptions that no edit has settled.
     pub(super) fn open_assumptions(&self) -> Vec<Assumed<'_>> {
-        self.assumptions
-            .iter()
-            .filter_map(|id| self.assumed(id))
-            .filter(|own| (own.fact.is_open)(self, own.subject))
-            .collect()
+        let all = self.assumptions.iter().filter_map(|id| {
+            let (kind, subject) = id.split_once(':').unwrap_or((id, ""));
+            self.facts().find(|fact| fact.id == kind).map(|fact| Assumed { id, fact, subject })
+        });
+        all.filter(|own| (own.fact.is_open)(self, own.subject)).collect()
     }
 
     /// The assumptions that still apply under another system.
@@ -221,6 +228,13 @@ impl Cluster {
     pub(in crate::survive) fn with_option(&self, name: &str, value: impl Into<Value>) -> Self {
         let mut cluster = self.clone();
         cluster.options.insert(name.into(), value.into());
+        cluster
+    }
+
+    /// A copy with some nodes changed.
+    pub(in crate::survive) fn with_nodes(&self, nodes: &[usize], change: impl Fn(&mut Member)) -> Self {
+        let mut cluster = self.clone();
+        nodes.iter().for_each(|node| change(&mut cluster.nodes[*node]));
         cluster
     }
 

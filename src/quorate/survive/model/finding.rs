@@ -3,6 +3,7 @@
 use super::damage::{Damage, NOWHERE, Places, each};
 use super::profile::Service;
 use super::{Cluster, Loss, Step, System, phrases};
+use crate::model::Text;
 use crate::scenario::{Words, words};
 
 /// Whether a cluster can do something.
@@ -135,6 +136,11 @@ impl Tally {
 
     pub const fn is_met(self) -> bool {
         self.have >= self.need
+    }
+
+    /// Fills in `{who}`, `{have}`, `{all}` and `{need}`.
+    pub fn words(self, who: Words, text: Text) -> Words {
+        Words::with(&text, &[("who", &who), ("have", &self.have), ("all", &self.all), ("need", &self.need)])
     }
 
     /// How much there is to spare; negative if there is too little.

@@ -3,7 +3,7 @@
 use super::analysis::Analysis;
 use super::check::refusal;
 use super::finding::Verdict;
-use super::{Cluster, Member, Outcome};
+use super::{Cluster, Member, Outcome, phrases};
 use crate::scenario::{Refusal, Words, words};
 
 /// What stands between the two sites in the name of a link. The first is the one that is written.
@@ -98,7 +98,7 @@ impl Cluster {
             })
         };
         let node = |name: &str| {
-            let named = self.nodes.iter().position(|node| node.name == name);
+            let named = self.index_of(name);
             named.filter(|node| !self.is_guest(*node)).or_else(|| self.node_for_host(name)).or(named)
         };
         let isolated = name.strip_suffix(BETWEEN[0]).filter(|_| self.system.fails_over()).and_then(node);
@@ -180,6 +180,11 @@ impl Cluster {
             }
         }
         racks
+    }
+
+    /// These nodes, as in "a, b and c".
+    pub(in crate::survive) fn list(&self, nodes: &[usize]) -> Words {
+        phrases::all_of(nodes.iter().map(|node| phrases::name(&self.nodes[*node].name)).collect())
     }
 
     /// The name of a node's site; empty if it has none.

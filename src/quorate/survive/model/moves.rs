@@ -45,12 +45,11 @@ impl Cluster {
                 *list = renamed(list, &old, name);
             }
         }
-        let hosts = self.nodes.iter_mut().map(|node| &mut node.host);
-        let replicas = self
-            .partitions
-            .iter_mut()
-            .flat_map(|own| own.replicas.iter_mut().chain(&mut own.lagging).chain(&mut own.leader));
-        for reference in hosts.chain(replicas).filter(|reference| **reference == old) {
+        let mut references: Vec<_> = self.nodes.iter_mut().map(|node| &mut node.host).collect();
+        for own in &mut self.partitions {
+            references.extend(own.replicas.iter_mut().chain(&mut own.lagging).chain(&mut own.leader));
+        }
+        for reference in references.into_iter().filter(|reference| **reference == old) {
             name.clone_into(reference);
         }
     }

@@ -18,10 +18,8 @@ impl Options<'_> {
         default: T,
         read: impl Fn(&Place<'_>) -> Result<T, Refusal>,
     ) -> Result<T, Refusal> {
-        self.0
-            .options
-            .get(id)
-            .map_or(Ok(default), |value| read(&Place::named(&format!("options.{id}"), value)))
+        let Some(value) = self.0.options.get(id) else { return Ok(default) };
+        read(&Place::named(&format!("options.{id}"), value))
     }
 
     pub fn number(&self, id: &str, default: u32, least: u32, most: u32) -> Result<u32, Refusal> {

@@ -3,7 +3,7 @@
 //! A cluster that lists none has a single partition on all its servers.
 
 use super::check::{check_name, refusal};
-use super::document::{options, whole};
+use super::document::{options, set_unless_empty, whole};
 use super::{Cluster, NAME_MAX, System};
 use crate::scenario::{Place, Refusal, words};
 use serde_json::{Map, Value, json};
@@ -55,12 +55,8 @@ impl Partition {
         if self.leader.as_ref() != self.replicas.first() {
             value["leader"] = json!(self.leader);
         }
-        if !self.lagging.is_empty() {
-            value["lagging"] = json!(self.lagging);
-        }
-        if !self.options.is_empty() {
-            value["options"] = self.options.clone().into();
-        }
+        set_unless_empty(&mut value, "lagging", json!(self.lagging));
+        set_unless_empty(&mut value, "options", json!(self.options));
         value
     }
 }
@@ -87,9 +83,8 @@ impl Cluster {
                 return Err(refusal(&path("replicas"), 0, words!("at least 1 broker")));
             }
             for (at, name) in own.replicas.iter().enumerate() {
-                if own.replicas[..at].contains(name)
-                    || !self.nodes.iter().any(|node| node.name == *name && !node.arbiter)
-                {
+                let is_broker = self.index_of(name).is_some_and(|node| !self.nodes[node].arbiter);
+                if !is_broker || own.replicas[..at].contains(name) {
                     let expected = words!("a list of distinct brokers from `nodes`");
                     return Err(refusal(&path("replicas"), name.as_str(), expected));
                 }

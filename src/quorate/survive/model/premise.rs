@@ -26,15 +26,14 @@ impl Cluster {
         let members =
             count(&members, if self.system.fails_over() { words!("servers") } else { words!("members") });
         let running = phrases::all_of([members].into_iter().chain(others).collect());
-        let down: Vec<_> =
-            self.nodes.iter().filter(|node| !node.started).map(|node| phrases::name(&node.name)).collect();
+        let down: Vec<_> = (0..self.nodes.len()).filter(|node| !self.nodes[*node].started).collect();
         let command = profile.health;
         match down.is_empty() {
             true => words!("Assumes {running} running. Check with `{command}`.", running, command),
             false => words!(
-                "Assumes {running} running, and {names} down. Check with `{command}`.",
+                "Assumes {running} running (down: {names}). Check with `{command}`.",
                 running,
-                names = phrases::all_of(down),
+                names = self.list(&down),
                 command
             ),
         }

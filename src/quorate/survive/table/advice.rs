@@ -9,6 +9,7 @@ use crate::survive::model::profile::{Arbiters, Service};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Attribute, Cluster, Loss, Member, SITES_MAX};
 use serde_json::Value;
+use std::cmp::Reverse;
 
 /// The most nodes, unlike each other and the heaviest first, that are tried for a move or for other votes.
 const TRIED_MAX: usize = 16;
@@ -90,16 +91,10 @@ pub(super) fn best(
 fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) -> Vec<Change> {
     let (system, likeness) = (cluster.system, cluster.likeness(rule));
     let mut nodes: Vec<usize> = (0..cluster.nodes.len()).collect();
-    nodes.sort_by_key(|node| {
-        (
-            u128::MAX - cluster.nodes[*node].weight(),
-            likeness[*node],
-            cluster.nodes[*node].site,
-            usize::MAX - node,
-        )
-    });
+    let kind = |node: usize| (likeness[node], cluster.nodes[node].site);
+    nodes.sort_by_key(|&node| (Reverse(cluster.nodes[node].weight()), kind(node), Reverse(node)));
     nodes.retain(|node| !cluster.is_guest(*node) || !cluster.nodes[*node].started);
-    nodes.dedup_by_key(|node| (likeness[*node], cluster.nodes[*node].site));
+    nodes.dedup_by_key(|node| kind(*node));
     let such = |test: &dyn Fn(usize) -> bool| {
         nodes.iter().copied().filter(|node| test(*node)).take(TRIED_MAX).collect::<Vec<_>>()
     };
@@ -154,12 +149,8 @@ fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) 
             (total - own).saturating_sub(1) / if system.service() == Service::Blocks { 2 } else { 1 };
         let next = cluster.nodes.iter().map(Member::weight).filter(|other| *other < own).max();
         let votes = [next.unwrap_or(own), dispensable, own.saturating_sub(1), own + 1];
-        changes.extend(
-            votes
-                .into_iter()
-                .filter(|votes| *votes != own && *votes > 0)
-                .map(|votes| Change::Reweigh(node, votes)),
-        );
+        let others = votes.into_iter().filter(|votes| ![0, own].contains(votes));
+        changes.extend(others.map(|votes| Change::Reweigh(node, votes)));
     }
     changes
 }

@@ -45,20 +45,14 @@ pub(in crate::survive) fn first_loss(rows: &[Row]) -> Option<&Row> {
 
 /// Whether any row loses an acknowledged write, and how.
 pub(super) fn sentence(analysis: &Analysis<'_>, rows: &[Row]) -> Words {
-    if let Some(row) = first_loss(rows) {
-        return words!(
-            "Acknowledged writes can be lost if you lose {lost}. {why}",
-            lost = row.lost,
-            why = row.data_why
-        );
+    if let Some(Row { lost, data_why: why, .. }) = first_loss(rows) {
+        return words!("Acknowledged writes can be lost if you lose {lost}. {why}", lost = *lost, why = *why);
     }
     let no_loss = words!(
         "No failure in the table loses an acknowledged write, unless you force a recovery or all copies are destroyed."
     );
-    let sentence = analysis.rule.data_caveat().unwrap_or(no_loss);
-    if rows.iter().any(|row| analysis.data_doubts(&row.steps) != 0) {
-        words!("{sentence} This assessment relies on the assumptions.", sentence)
-    } else {
-        sentence
+    match rows.iter().fold(0, |all, row| all | analysis.data_doubts(&row.steps)) {
+        0 => analysis.rule.data_caveat().unwrap_or(no_loss),
+        _ => words!("Quorate cannot rule out the loss of acknowledged writes."),
     }
 }

@@ -1,6 +1,7 @@
 //! The answers as JSON for programs.
 
 use super::availability::SITE_DOWN;
+use super::rows::failing;
 use super::{Advice, Group, Row, Survey};
 use crate::model::Lang;
 use crate::quorum::Stake;
@@ -54,11 +55,9 @@ impl Cluster {
             value["likely"] = json!(likely.get(lang));
             value["unless"] = json!(analysis.unless(doubts).as_ref().map(|own| own.get(lang)));
             value["depends_on"] = json!(analysis.ids(doubts));
-            for (name, number) in
-                [("have", finding.tally.have), ("of", finding.tally.all), ("need", finding.tally.need)]
-            {
-                value[name] = Stake::new(number).to_json();
-            }
+            value["have"] = Stake::new(finding.tally.have).to_json();
+            value["of"] = Stake::new(finding.tally.all).to_json();
+            value["need"] = Stake::new(finding.tally.need).to_json();
             let Durability { loses, verdict, why, .. } = &durability[steps.len()];
             add_data(&mut value, *loses, [verdict, why], lang);
             value["sites"] = each(finding.serving).filter_map(|site| self.sites.get(site).cloned()).collect();
@@ -137,11 +136,10 @@ impl Survey {
             Group::Pairs => "pairs",
             Group::Order => "order",
         });
-        for (name, words) in
-            [("lost", &row.lost), ("verdict", &row.verdict), ("likely", &row.likely), ("why", &row.why)]
-        {
-            value[name] = json!(words.get(lang));
-        }
+        value["lost"] = json!(row.lost.get(lang));
+        value["verdict"] = json!(row.verdict.get(lang));
+        value["likely"] = json!(row.likely.get(lang));
+        value["why"] = json!(row.why.get(lang));
         value["steps"] =
             row.steps.iter().map(|step| json!({verb(step): cluster.names_json(&step.losses)})).collect();
         value["leader"] = json!(row.leader.map(|node| &cluster.nodes[node].name));
@@ -152,10 +150,7 @@ impl Survey {
             value["count"] = json!(row.cases.len());
         }
         if (1..=CASES_MAX).contains(&row.cases.len()) {
-            let names = |case: &[u16; 2]| -> Value {
-                let units = &case[..if case[0] == case[1] { 1 } else { 2 }];
-                units.iter().map(|unit| self.units[usize::from(*unit)].name.as_str()).collect()
-            };
+            let names = |case: &_| Value::from_iter(failing(&self.units, *case).iter().map(|own| &*own.name));
             value["cases"] = row.cases.iter().map(names).collect();
         }
         value

@@ -1,6 +1,6 @@
 //! Checks advice by recomputing the table with it applied.
 
-use super::rows::Unit;
+use super::rows::{Unit, failing};
 use super::{Advice, Row};
 use crate::scenario::{Words, words};
 use crate::survive::model::analysis::Analysis;
@@ -41,8 +41,7 @@ pub(super) fn cases<'a>(units: &'a [Unit], rows: &'a [Row]) -> Vec<Case<'a>> {
             continue;
         }
         for case in &row.cases {
-            let count = if case[0] == case[1] { 1 } else { 2 };
-            let units: Vec<&Unit> = case[..count].iter().map(|unit| &units[usize::from(*unit)]).collect();
+            let units = failing(units, *case);
             let steps = vec![Step::lose(units.iter().flat_map(|unit| unit.losses.clone()).collect())];
             all.push(Case { row, units, steps });
         }
@@ -63,11 +62,9 @@ pub(super) fn with_drawbacks(
     let (mut stopping, mut losing) = (Vec::new(), Vec::new());
     for case in cases(units, rows) {
         // The advice may have changed which nodes a rack contains.
-        let losses = |unit: &&Unit| {
-            racks
-                .iter()
-                .find(|rack| rack.name == unit.name)
-                .map_or_else(|| unit.losses.clone(), |rack| Step::of_nodes(&rack.nodes).losses)
+        let losses = |unit: &&Unit| match racks.iter().find(|rack| rack.name == unit.name) {
+            Some(rack) => Step::of_nodes(&rack.nodes).losses,
+            None => unit.losses.clone(),
         };
         let steps = if case.units.is_empty() {
             case.steps.clone()
@@ -99,14 +96,9 @@ pub(super) fn with_drawbacks(
             lost = first.name()
         ),
     };
-    if let Some(case) = losing.first() {
-        drawbacks = phrases::then(
-            drawbacks,
-            words!(
-                "With this change, acknowledged writes can be lost after losing {lost}.",
-                lost = case.name()
-            ),
-        );
+    if let Some(lost) = losing.first().map(Case::name) {
+        let loss = words!("With this change, acknowledged writes can be lost after losing {lost}.", lost);
+        drawbacks = phrases::then(drawbacks, loss);
     }
     if doubts != 0 {
         drawbacks = words!("{sentence} This assessment relies on the assumptions.", sentence = drawbacks);

@@ -9,7 +9,7 @@ use crate::survive::model::facts::Doubts;
 use crate::survive::model::finding::{Finding, Verdict};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, Loss, Step, phrases};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most sites that each have a row of their own.
 const SITE_ROWS_MAX: usize = 5;
@@ -96,6 +96,11 @@ pub(super) fn units(cluster: &Cluster) -> Vec<Unit> {
     units
 }
 
+/// The one or two units that fail in a case of a row.
+pub(super) fn failing(units: &[Unit], [a, b]: [u16; 2]) -> Vec<&Unit> {
+    [a].into_iter().chain((a != b).then_some(b)).map(|unit| &units[usize::from(unit)]).collect()
+}
+
 /// What the cases of a row have in common. Less is worse, so the assumptions for writes and for data are inverted.
 type Grade = (Verdict, Risk, [Doubts; 2]);
 
@@ -169,7 +174,7 @@ impl Table<'_> {
         // Only with a known primary do cases that stop differ in what becomes of the data.
         let steps = std::slice::from_ref(step);
         let risk = match self.cluster.system.fails_over() {
-            true => Risk::of(self.cluster, self.rule, steps),
+            true => Risk::of(self.cluster, self.analysis.data_rule(steps), steps),
             false => self.rule.sole_holders(steps).map_or(Risk::Safe, |_| Risk::Loss),
         };
         let doubts = [!self.analysis.doubts(steps, verdict), !self.analysis.data_doubts(steps)];
@@ -224,28 +229,24 @@ impl Table<'_> {
                 }
             }
         }
-        // The worst and the best verdict of the cases in which each unit takes part.
-        let mut spans =
-            vec![
-                ((Verdict::Writes, Risk::NoData, [Doubts::MAX; 2]), (Verdict::Stops, Risk::Loss, [0; 2]));
-                self.units.len()
-            ];
-        for case in &cases {
-            for span in case.units.map(usize::from) {
-                spans[span] = (spans[span].0.min(case.verdict), spans[span].1.max(case.verdict));
-            }
-        }
         let folded = by_verdict(cases);
         let count = folded.len();
         if let Some(labels) = self.by_relation(kinds, &folded) {
             return labels.into_iter().zip(&folded).for_each(|(lost, cases)| self.push(group, lost, cases));
         }
-        for (index, mut cases) in folded.into_iter().enumerate() {
-            if count == 1 {
-                return self.push(group, any_two(kinds), &cases);
+        if let [cases] = folded.as_slice() {
+            return self.push(group, any_two(kinds), cases);
+        }
+        // For each unit, the indices of the verdicts in which it takes part.
+        let mut verdicts = vec![BTreeSet::new(); self.units.len()];
+        for (index, cases) in folded.iter().enumerate() {
+            for unit in cases.iter().flat_map(|case| case.units) {
+                verdicts[usize::from(unit)].insert(index);
             }
-            let (verdict, is_last) = (cases[0].verdict, index + 1 == count);
-            let decides = |unit: &u16| spans[usize::from(*unit)] == (verdict, verdict);
+        }
+        for (index, mut cases) in folded.into_iter().enumerate() {
+            let is_last = index + 1 == count;
+            let decides = |unit: &u16| verdicts[usize::from(*unit)].iter().eq([&index]);
             for (own, other) in [(kinds[0], kinds[1]), (kinds[1], kinds[0])] {
                 let is_in =
                     |case: &Case| case.units.iter().any(|unit| self.unit(*unit).kind == own && decides(unit));
@@ -298,13 +299,9 @@ impl Table<'_> {
                 [words!("a link and a node at one of its ends"), words!("a link and a node elsewhere")],
             ),
             [Kind::Node, Kind::Node] => {
-                parted(&at_site, [words!("2 nodes at the same site"), words!("2 nodes at different sites")])
-                    .or_else(|| {
-                        parted(
-                            &on_rack,
-                            [words!("2 nodes on the same rack"), words!("2 nodes on different racks")],
-                        )
-                    })
+                let sites = [words!("2 nodes at the same site"), words!("2 nodes at different sites")];
+                let racks = [words!("2 nodes on the same rack"), words!("2 nodes on different racks")];
+                parted(&at_site, sites).or_else(|| parted(&on_rack, racks))
             }
             _ => None,
         }
@@ -319,11 +316,7 @@ impl Table<'_> {
             // With a known primary, sets of the same size differ in whether they fail over and in what they lose.
             let lost = match count < fatal.len() && !self.cluster.system.fails_over() || are_alike {
                 true => words!("any {count} nodes", count),
-                false => {
-                    let names =
-                        fatal[..count].iter().map(|node| phrases::name(&self.cluster.nodes[*node].name));
-                    words!("{count} nodes: {names}", count, names = phrases::all_of(names.collect()))
-                }
+                false => words!("{count} nodes: {names}", count, names = self.cluster.list(&fatal[..count])),
             };
             let steps = vec![Step::of_nodes(&fatal[..count])];
             self.rows.push(Row::new(self.analysis, Group::Nodes, lost, steps));

@@ -223,11 +223,8 @@ impl Cluster {
         let unavailable = availability::unavailable(self, rule);
         let checked = |advice| review::with_drawbacks(advice, &analysis, &units, &rows);
         // The first node forms no cluster merely by starting: that takes a bootstrap, which is not modelled.
-        let advice = self
-            .has_started()
-            .then(|| advice::best(self, rule, &units, &weak, unavailable))
-            .flatten()
-            .and_then(checked);
+        let best = advice::best(self, rule, &units, &weak, unavailable).filter(|_| self.has_started());
+        let advice = best.and_then(checked);
         let mut weakness = weak.sentence(rule, &units);
         if advice.is_none() && weak.fatal.iter().any(|fatal| !fatal.is_empty()) {
             weakness =

@@ -24,11 +24,8 @@ impl Weakness {
         };
         let mut fewest: Option<Vec<usize>> = None;
         for order in rule.worst_orders() {
-            let most = fewest.as_ref().map_or(order.len(), |fewest| fewest.len().min(order.len()));
-            let count = (0..=most).find(|count| stops(Step::of_nodes(&order[..*count])));
-            if let Some(count) =
-                count.filter(|count| fewest.as_ref().is_none_or(|fewest| *count < fewest.len()))
-            {
+            let mut counts = (0..=order.len()).take(fewest.as_ref().map_or(usize::MAX, Vec::len));
+            if let Some(count) = counts.find(|count| stops(Step::of_nodes(&order[..*count]))) {
                 fewest = Some(order[..count].to_vec());
             }
         }
@@ -65,7 +62,7 @@ impl Weakness {
             let count = self.fewest_fatal.len();
             if units.iter().filter(|unit| unit.kind == Kind::Site).count() > 1 {
                 return words!(
-                    "The cluster survives the loss of any one site. Writes can stop if {count} nodes crash at the same time.",
+                    "The cluster survives the loss of any one site. Writes can stop if {count} nodes, or several sites, fail at the same time.",
                     count
                 );
             }
@@ -92,15 +89,7 @@ impl Cluster {
         let key = |node: usize| {
             let node = &self.nodes[node];
             let centre = node.site.filter(|_| self.system.has_token_ring());
-            (
-                node.weight(),
-                node.arbiter,
-                node.started,
-                node.can_lead(),
-                node.group,
-                centre,
-                node.rack.as_str(),
-            )
+            (node.weight(), node.arbiter, node.started, node.can_lead(), node.group, centre, &node.rack)
         };
         let mut firsts = std::collections::BTreeMap::new();
         (0..self.nodes.len()).map(|node| *firsts.entry(key(node)).or_insert(node)).collect()

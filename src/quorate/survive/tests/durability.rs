@@ -68,30 +68,27 @@ fn after_the_advice_no_row_loses_a_write() {
 }
 
 #[test]
-fn a_cluster_that_has_stopped_says_how_a_survivor_is_forced() {
+fn a_cluster_that_has_stopped_links_to_the_guide_of_its_system() {
     let three = Cluster::from_json(ready("three-sites")).expect("a cluster");
-    for (system, command) in [
-        (System::Etcd, "--force-new-cluster"),
-        (System::Consul, "peers.json"),
-        (System::MongoDb, "force: true"),
-        (System::Galera, "pc.bootstrap"),
+    for (system, guide) in [
+        (System::Etcd, "etcd.io"),
+        (System::Consul, "hashicorp.com"),
+        (System::MongoDb, "mongodb.com"),
+        (System::Galera, "mariadb.com"),
     ] {
         let rows = three.with_system(system).survey().rows;
         let stopped = rows.iter().find(|row| row.verdict.en == "stops").expect("a row");
-        assert!(
-            stopped.loses_writes == Answer::Depends && stopped.data_why.en.contains(command),
-            "{command}"
-        );
+        assert!(stopped.loses_writes == Answer::Depends && stopped.data_why.en.contains(guide), "{guide}");
     }
-    for (id, lost, command) in [
-        ("three-sentinels", "redis-1,sentinel-1,sentinel-2", "SENTINEL FAILOVER"),
-        ("semi-synchronous", "db-1,db-2,db-3", "STOP REPLICA"),
-        ("two-standbys", "pg-1,etcd", "patronictl failover"),
-        ("three-brokers", "broker-1,controller", "kafka-leader-election"),
+    for (id, lost, guide) in [
+        ("three-sentinels", "redis-1,sentinel-1,sentinel-2", "redis.io"),
+        ("semi-synchronous", "db-1,db-2,db-3", "mysql.com"),
+        ("two-standbys", "pg-1,etcd", "patroni.readthedocs.io"),
+        ("three-brokers", "broker-1,controller", "apache.org"),
     ] {
         let question = json!({"steps": [{"lose": lost.split(',').collect::<Vec<_>>()}]});
         let said = answer(ready(id), &question.to_string()).expect("an answer");
-        assert!(said["loses_writes"] == "depends" && said.to_string().contains(command), "{said}");
+        assert!(said["loses_writes"] == "depends" && said.to_string().contains(guide), "{said}");
     }
 }
 

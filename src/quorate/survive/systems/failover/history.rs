@@ -3,12 +3,11 @@
 //! Timing decides which replica is promoted and which arbiter leads the others. The rule follows every possibility, and
 //! its answer is definite only if they agree.
 
-use super::{Controller, Net, State, primary_stays};
+use super::{Controller, Net, State, select};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, words};
 use crate::survive::model::check::{refusal, wrong_nodes};
 use crate::survive::model::damage::{Damage, NOWHERE};
-use crate::survive::model::finding::{Tally, Verdict};
 use crate::survive::model::{Answer, Attribute, Cluster, Member, Step, System};
 use std::cell::{Ref, RefCell};
 
@@ -54,7 +53,7 @@ impl Failover {
             let expected = words!("omitted for the only store member or controller");
             return Err(refusal(&format!("nodes[{index}].started"), false, expected));
         }
-        let servers: NodeSet = ids().filter(|id| !cluster.nodes[id.index()].arbiter).collect();
+        let servers = select(&cluster.nodes, |node| !node.arbiter);
         let primary = servers.iter().find(|id| cluster.nodes[id.index()].started);
         let primary = primary
             .ok_or_else(|| wrong_nodes(words!("a list with at least 1 server that has started"), 0))?;
@@ -71,28 +70,20 @@ impl Failover {
         })
     }
 
-    pub(super) fn such(&self, test: impl Fn(NodeId, &Member) -> bool) -> NodeSet {
-        NodeId::all(self.nodes.len()).filter(|id| test(*id, &self.nodes[id.index()])).collect()
-    }
-
     /// The nodes that fail with any of these.
     pub(super) fn taken_by(&self, nodes: &[usize]) -> NodeSet {
-        nodes
-            .iter()
-            .filter_map(|node| self.lost_with.get(*node))
-            .fold(NodeSet::EMPTY, |all, own| all.or(*own))
+        nodes.iter().filter_map(|node| self.lost_with.get(*node).copied()).fold(NodeSet::EMPTY, NodeSet::or)
     }
 
     pub fn net(&self, damage: &Damage) -> Net {
-        let up = self
-            .such(|id, node| node.started && !damage.has(id.index(), node.place()))
-            .minus(self.taken_by(&damage.nodes));
+        let running = select(&self.nodes, |node| node.started && damage.sites >> node.place() & 1 == 0);
+        let up = running.minus(self.taken_by(&damage.nodes));
         let reach = |id: NodeId| {
             let places = if up.contains(id) { damage.reach(self.nodes[id.index()].place()) } else { 0 };
             let reached = if places == damage.reach(NOWHERE) {
                 up
             } else {
-                up.and(self.such(|_, other| places >> other.place() & 1 == 1))
+                up.and(select(&self.nodes, |other| places >> other.place() & 1 == 1))
             };
             let islands = damage.isolated.iter().filter_map(|node| self.lost_with.get(*node));
             islands.fold(reached, |reached, island| {
@@ -101,7 +92,7 @@ impl Failover {
         };
         Net {
             servers: self.servers,
-            arbiters: self.such(|_, node| node.arbiter),
+            arbiters: select(&self.nodes, |node| node.arbiter),
             up,
             reach: NodeId::all(self.nodes.len()).map(reach).collect(),
             registered: NodeSet::EMPTY,
@@ -154,27 +145,16 @@ impl Failover {
         all
     }
 
-    fn start(&self) -> Vec<Transition> {
-        let net = self.net(&Damage::default());
-        let start = State {
-            primary: self.primary,
-            in_sync: net.replicas(self.primary),
-            registered: net.servers.and(net.up),
-            is_promoted: false,
-            lost_with: None,
-            verdict: Verdict::Writes,
-            tally: Tally::default(),
-            clause: primary_stays,
-        };
-        self.transitions(net, &[start], None)
-    }
-
     /// The possible transitions at the start, and for each step.
     pub(super) fn history(&self, steps: &[Step]) -> Ref<'_, [Vec<Transition>]> {
         let (mut known, mut history) = self.latest.take();
         let common = known.iter().zip(steps).take_while(|(known, step)| known == step).count();
         known.truncate(common);
-        history.resize_with(common + 1, || self.start());
+        history.resize_with(common + 1, || {
+            let net = self.net(&Damage::default());
+            let start = State::new(self.primary, net.replicas(self.primary));
+            self.transitions(net, &[start], None)
+        });
         for (index, step) in steps.iter().enumerate().skip(common) {
             let damage = Damage::of(&steps[..=index]);
             let links = step.clean.then(|| self.net(&damage.links_only()));
@@ -197,20 +177,11 @@ impl Failover {
 
     /// A node for each running machine, grouped by the effect that their crashes have on writes.
     pub(super) fn machines(&self) -> Vec<Vec<usize>> {
-        let (started, named) = (self.such(|_, node| node.started), self.controller.named());
+        let (started, named) = (select(&self.nodes, |node| node.started), self.controller.named());
         let role = |id: NodeId| {
             let node = &self.nodes[id.index()];
-            (
-                [
-                    id == self.primary,
-                    named.contains(id),
-                    node.arbiter,
-                    node.priority > 0.0,
-                    node.sync,
-                    node.nosync,
-                ],
-                node.lag,
-            )
+            let as_replica = (named.contains(id), node.priority > 0.0, node.sync, node.nosync, node.lag);
+            (id == self.primary, node.arbiter, as_replica)
         };
         let roles = |node: usize| self.lost_with[node].and(started).iter().map(role);
         let (mut groups, mut seen) = (Vec::<Vec<usize>>::new(), NodeSet::EMPTY);

@@ -18,7 +18,7 @@ use crate::scenario::{Words, words};
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::finding::{Clause, Tally, Verdict};
-use crate::survive::model::{Cluster, Loss, phrases};
+use crate::survive::model::{Loss, Member, phrases};
 use serde_json::Value;
 
 /// The system-specific part of the rule.
@@ -32,7 +32,7 @@ pub(super) trait Controller {
         Vec::new()
     }
     /// As `Rule::warnings`.
-    fn warnings(&self, _cluster: &Cluster) -> Vec<Words> {
+    fn warnings(&self) -> Vec<Words> {
         Vec::new()
     }
     /// How clients are impaired in a state that accepts writes.
@@ -92,8 +92,22 @@ pub(super) struct State {
 }
 
 impl State {
+    /// The state before any failure.
+    pub fn new(primary: NodeId, in_sync: NodeSet) -> Self {
+        Self {
+            primary,
+            in_sync,
+            registered: in_sync.or(NodeSet::only(primary)),
+            is_promoted: false,
+            lost_with: None,
+            verdict: Verdict::Writes,
+            tally: Tally::default(),
+            clause: primary_stays,
+        }
+    }
+
     /// Whether two states differ at most in how they are explained.
-    fn is_like(&self, other: &Self) -> bool {
+    pub fn is_like(&self, other: &Self) -> bool {
         let key = |own: &Self| {
             (own.primary, own.in_sync, own.registered, own.is_promoted, own.lost_with, own.verdict)
         };
@@ -120,6 +134,11 @@ pub(super) const fn tally(have: usize, all: usize, need: usize) -> Tally {
     Tally { have: have as u128, all: all as u128, need: need as u128 }
 }
 
+/// The nodes that pass a test.
+pub(super) fn select(nodes: &[Member], test: impl Fn(&Member) -> bool) -> NodeSet {
+    NodeId::all(nodes.len()).filter(|id| test(&nodes[id.index()])).collect()
+}
+
 /// The first `count` nodes, if there are enough.
 pub(super) fn first(count: u32, nodes: NodeSet) -> Option<NodeSet> {
     (nodes.len() >= count as usize).then(|| nodes.iter().take(count as usize).collect())
@@ -140,24 +159,20 @@ pub(super) fn undetermined(_: Words, _: Tally) -> Words {
     words!("Some nodes cannot reach each other, so timing decides whether a stable primary is elected")
 }
 
-pub(super) const CONTROLLER_SITES: Fact = Fact {
-    is_open: |cluster, _| {
-        !cluster.sites.is_empty() && cluster.at(None).any(|node| cluster.nodes[node].arbiter)
-    },
-    scope: Scope::When(|_, steps| {
-        steps.iter().flat_map(|step| &step.losses).any(|loss| matches!(loss, Loss::Site(_) | Loss::Link(..)))
-    }),
-    ..Fact::new(
-        "controller-sites",
-        |_| words!("the sites of the quorum members"),
-        |_| words!("Quorum members without a site are assumed to be outside the servers' sites."),
-    )
-};
+pub(super) const CONTROLLER_SITES: Fact =
+    Fact::named("controller-sites", |_| words!("the sites of the quorum members"))
+        .assuming(|_| words!("Quorum members without a site are assumed to be outside the servers' sites."))
+        .open_while(|cluster, _| {
+            !cluster.sites.is_empty() && cluster.at(None).any(|node| cluster.nodes[node].arbiter)
+        })
+        .affecting(Scope::When(|_, steps| {
+            steps
+                .iter()
+                .flat_map(|step| &step.losses)
+                .any(|loss| matches!(loss, Loss::Site(_) | Loss::Link(..)))
+        }));
 
 /// The subject is a setting.
-pub(super) const CONFLICT: Fact = Fact {
-    scope: Scope::Everything,
-    ..Fact::new("conflict", phrases::name, |name| {
-        words!("`{name}` has several values in the input, and the last one is used.", name)
-    })
-};
+pub(super) const CONFLICT: Fact = Fact::named("conflict", phrases::name)
+    .assuming(|name| words!("`{name}` has several values in the input, and the last one is used.", name))
+    .affecting(Scope::Everything);

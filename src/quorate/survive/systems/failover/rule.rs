@@ -1,7 +1,7 @@
 //! Derives the answers for a primary and its replicas from the states in which they can end up.
 
-use super::State;
 use super::history::{Failover, Transition};
+use super::{State, select};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Words, words};
 use crate::survive::model::damage::Damage;
@@ -41,10 +41,8 @@ impl Failover {
                 have
             )
         });
-        let drain = self
-            .controller
-            .drain_condition()
-            .filter(|_| steps.last().is_some_and(|step| step.clean) && self.has_failed_over(steps));
+        let is_handover = || steps.last().is_some_and(|step| step.clean) && self.has_failed_over(steps);
+        let drain = self.controller.drain_condition().filter(|_| is_handover());
         [shared, quorum, drain].into_iter().flatten().fold(Words::default(), phrases::then)
     }
 }
@@ -73,8 +71,8 @@ impl Rule for Failover {
         phrases::then(self.side_effects(steps), impairment.unwrap_or_default())
     }
 
-    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
-        self.controller.warnings(cluster)
+    fn warnings(&self, _: &Cluster) -> Vec<Words> {
+        self.controller.warnings()
     }
 
     fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
@@ -140,18 +138,14 @@ impl Rule for Failover {
     }
 
     fn assumptions(&self, cluster: &Cluster) -> Vec<Words> {
-        let (mut all, arbiters) = (self.controller.assumptions(), self.such(|_, node| node.arbiter));
-        let only =
-            arbiters.iter().find(|id| arbiters.len() == 1 && cluster.on_machine_of(id.index()).len() == 1);
-        if let Some(id) = only.filter(|_| self.system.has_controller()) {
-            all.push(words!("The node “{name}” represents a whole quorum. It is assumed to run on separate hosts, and to stay available when servers fail.", name = self.nodes[id.index()].name));
+        let (mut all, arbiters) = (self.controller.assumptions(), select(&self.nodes, |node| node.arbiter));
+        let is_alone = |node: &usize| cluster.on_machine_of(*node).len() == 1;
+        let alone = arbiters.iter().map(NodeId::index).filter(is_alone).map(|node| &self.nodes[node]);
+        if let Some(only) = alone.clone().find(|_| arbiters.len() == 1 && self.system.has_controller()) {
+            all.push(words!("The node “{name}” represents a whole quorum. It is assumed to run on separate hosts, and to stay available when servers fail.", name = only.name));
         }
-        let alone = arbiters.iter().map(NodeId::index).filter(|node| cluster.on_machine_of(*node).len() == 1);
-        let hosts: Vec<Words> = alone
-            .map(|node| &self.nodes[node])
-            .filter(|node| node.machine() != node.name)
-            .map(|node| phrases::name(&node.host))
-            .collect();
+        let hosted = alone.filter(|node| node.machine() != node.name);
+        let hosts: Vec<Words> = hosted.map(|node| phrases::name(&node.host)).collect();
         if !hosts.is_empty() {
             all.push(words!(
                 "No server is listed on {hosts}, so these hosts are assumed to be separate machines.",

@@ -6,7 +6,7 @@
 use super::facts;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::Report;
-use crate::survive::input::settings::{is_comment, refuse};
+use crate::survive::input::settings::refuse;
 use crate::survive::input::source::{Line, lines};
 use crate::survive::model::facts::UNUSED;
 use std::collections::BTreeMap;
@@ -67,20 +67,15 @@ fn row(line: Line<'_>) -> Option<Row> {
         && isr.iter().all(|id| replicas.contains(id))
         && line.text.matches("Topic:").count() == 1;
     let has_elr = line.text.contains("LastKnownElr:") && !line.text.contains("N/A");
-    is_valid.then_some(Row {
-        number: field(line, "Partition:")?.parse().ok()?,
-        leader,
-        replicas,
-        isr,
-        has_elr,
-    })
+    let number = field(line, "Partition:")?.parse().ok()?;
+    is_valid.then_some(Row { number, leader, replicas, isr, has_elr })
 }
 
 /// Reads the topics, in order of appearance.
 pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Vec<Topic<'a>>, Refusal> {
     let (mut topics, mut follows_header) = (Vec::<Topic<'a>>::new(), false);
     let mut indices = BTreeMap::new();
-    for line in lines(text).filter(|line| !is_comment(*line) && !line.is_prompt()) {
+    for line in lines(text).filter(|line| !line.text.starts_with('#') && !line.is_prompt()) {
         let name = line.text.split_once("Topic:").and_then(|(_, rest)| rest.split_whitespace().next());
         let is_header = ["PartitionCount:", "Configs:"].iter().any(|label| line.text.contains(label));
         let Some(name) = name.filter(|_| is_header || is_description(line.text)) else {

@@ -14,13 +14,9 @@ pub(super) fn read(text: &str, properties: &[Property<'_>], report: &mut Report)
         text.lines().map(|line| if may_be_zookeeper(line.trim()) { line } else { "" }).collect();
     let rest = rest.join("\n");
     let voters = if zookeeper::is_config(&rest) { zookeeper::voter_hosts(&rest, report) } else { Vec::new() };
-    let lists = properties
-        .iter()
-        .filter(|own| own.name == "zookeeper.connect")
-        .map(|own| (own.line, connected(&own.value)));
-    if let Some((line, listed)) =
-        lists.max_by_key(|(_, list)| list.len()).filter(|(_, list)| !list.is_empty())
-    {
+    let settings = properties.iter().filter(|own| own.name == "zookeeper.connect");
+    let longest = settings.map(|own| (own.line, connected(&own.value))).max_by_key(|(_, list)| list.len());
+    if let Some((line, listed)) = longest.filter(|(_, list)| !list.is_empty()) {
         if voters.is_empty() {
             report.assume(&facts::ENSEMBLE, "");
             return listed;

@@ -6,7 +6,7 @@ use crate::scenario::words;
 use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::{Cluster, Member, SITES_MAX, Step, phrases};
-use crate::survive::systems::failover::{CONFLICT, CONTROLLER_SITES};
+use crate::survive::systems::failover::{CONFLICT, CONTROLLER_SITES, select};
 use crate::survive::systems::kraft::facts::LAGGING;
 
 pub(super) const ALL: &[Fact] = &[
@@ -28,7 +28,6 @@ pub(super) const ALL: &[Fact] = &[
     CONTROLLER_SITES,
     BROKER_HOSTS,
     RACKS,
-    UNREGISTERED,
 ];
 
 pub(super) const DESCRIBE: &str = "kafka-topics --bootstrap-server HOST:9092 --describe";
@@ -38,163 +37,98 @@ const BROKERS: &str = "kafka-broker-api-versions --bootstrap-server HOST:9092";
 /// Whether writes are accepted, but not whether they are durable.
 const WRITES: Scope = Scope::When(|_, _| true);
 
-pub(super) const PRODUCER_ACKS: Fact = Fact {
-    is_open: |cluster, _| !cluster.options.contains_key(ACKS),
-    ..Fact::new(
-        ACKS,
-        |_| phrases::name(ACKS),
-        |_| words!("Producers are assumed to use acks=all. If yours use acks=1, add the line `acks=1`."),
-    )
-};
+pub(super) const PRODUCER_ACKS: Fact = Fact::named(ACKS, |_| phrases::name(ACKS))
+    .assuming(|_| {
+        words!("Producers are assumed to use acks=all. If yours use acks=1, add the line `acks=1`.")
+    })
+    .open_while(|cluster, _| !cluster.options.contains_key(ACKS));
 
-pub(super) const MINIMUM: Fact = Fact {
-    command: DESCRIBE,
-    is_open: |cluster, _| !cluster.options.contains_key(MIN_ISR),
-    alternatives: |cluster, _| [2, 3, MIN_ISR_MAX].map(|count| cluster.with_option(MIN_ISR, count)).into(),
-    ..Fact::new(MIN_ISR, |_| phrases::name(MIN_ISR), |_| words!("min.insync.replicas is assumed to be 1."))
-};
+pub(super) const MINIMUM: Fact = Fact::named(MIN_ISR, |_| phrases::name(MIN_ISR))
+    .assuming(|_| words!("min.insync.replicas is assumed to be 1."))
+    .settled_by(DESCRIBE)
+    .open_while(|cluster, _| !cluster.options.contains_key(MIN_ISR))
+    .otherwise(|cluster, _| [2, 3, MIN_ISR_MAX].map(|count| cluster.with_option(MIN_ISR, count)).into());
 
-pub(super) const ELECTIONS: Fact = Fact {
-    command: DESCRIBE,
-    is_open: |cluster, _| !cluster.options.contains_key(UNCLEAN),
-    alternatives: |cluster, _| vec![cluster.with_option(UNCLEAN, true)],
-    ..Fact::new(
-        UNCLEAN,
-        |_| words!("unclean elections"),
-        |_| words!("Unclean leader elections are assumed to be off."),
-    )
-};
+pub(super) const ELECTIONS: Fact = Fact::named(UNCLEAN, |_| words!("unclean elections"))
+    .assuming(|_| words!("Unclean leader elections are assumed to be off."))
+    .settled_by(DESCRIBE)
+    .open_while(|cluster, _| !cluster.options.contains_key(UNCLEAN))
+    .otherwise(|cluster, _| vec![cluster.with_option(UNCLEAN, true)]);
 
-pub(super) const DEFAULTS: Fact = Fact::new(
-    "broker-defaults",
-    |_| words!("the brokers' defaults"),
-    |_| words!("Settings missing from `Configs:` are assumed to have the pasted or default value."),
-);
+pub(super) const DEFAULTS: Fact = Fact::named("broker-defaults", |_| words!("the brokers' defaults"))
+    .assuming(|_| {
+        words!("Settings missing from `Configs:` are assumed to have the pasted or default value.")
+    });
 
-pub(super) const VERSION: Fact = Fact {
-    is_open: |cluster, _| {
+pub(super) const VERSION: Fact = Fact::named("version", |_| words!("the Kafka version"))
+    .assuming(|_| words!("Kafka is assumed to be version 3.7 or later."))
+    .open_while(|cluster, _| {
         cluster.partitions.iter().any(|own| Kafka::of(cluster, own).is_ok_and(|own| own.is_capped))
-    },
-    scope: WRITES,
-    ..Fact::new(
-        "version",
-        |_| words!("the Kafka version"),
-        |_| words!("Kafka is assumed to be version 3.7 or later."),
-    )
-};
+    })
+    .affecting(WRITES);
 
-pub(super) const PARTITIONS: Fact = Fact {
-    command: DESCRIBE,
-    scope: Scope::Everything,
-    ..Fact::new(
-        "other-partitions",
-        |_| words!("unlisted partitions"),
-        |_| words!("Any unlisted partitions are assumed to be no weaker than the listed ones."),
-    )
-};
+pub(super) const PARTITIONS: Fact = Fact::named("other-partitions", |_| words!("unlisted partitions"))
+    .assuming(|_| words!("Any unlisted partitions are assumed to be no weaker than the listed ones."))
+    .settled_by(DESCRIBE)
+    .affecting(Scope::Everything);
 
-pub(super) const REASSIGNMENT: Fact = Fact {
-    scope: Scope::Everything,
-    ..Fact::new(
-        "reassignment",
-        |_| words!("a reassignment in progress"),
-        |_| words!("A partition is being reassigned, and is assumed to keep its current ISR."),
-    )
-};
+pub(super) const REASSIGNMENT: Fact = Fact::named("reassignment", |_| words!("a reassignment in progress"))
+    .assuming(|_| words!("A partition is being reassigned, and is assumed to keep its current ISR."))
+    .affecting(Scope::Everything);
 
-pub(super) const STOPPED: Fact = Fact {
-    is_open: |cluster, _| cluster.nodes.iter().any(|node| !node.started && !node.down),
-    alternatives: |cluster, _| vec![running_but_lagging(cluster)],
-    ..Fact::new(
-        "stopped-brokers",
-        |_| words!("out-of-sync brokers"),
-        |_| words!("A broker that is fenced, unreachable or in no ISR is assumed to be down."),
-    )
-};
+pub(super) const STOPPED: Fact = Fact::named("stopped-brokers", |_| words!("out-of-sync brokers"))
+    .assuming(|_| words!("A broker that is fenced, unreachable or in no ISR is assumed to be down."))
+    .open_while(|cluster, _| cluster.nodes.iter().any(|node| !node.started && !node.down))
+    .otherwise(|cluster, _| vec![running_but_lagging(cluster)]);
 
-pub(super) const UNREGISTERED: Fact = Fact {
-    command: DESCRIBE,
-    scope: Scope::Everything,
-    ..Fact::new(
-        "unlisted-brokers",
-        |_| words!("which brokers are running"),
-        |_| words!("A broker is missing from the list of live brokers, but is assumed to be running."),
-    )
-};
+pub(super) const CONTROLLERS: Fact = Fact::named("controllers", |_| words!("where the controllers run"))
+    .assuming(|_| words!("Controllers are assumed to have their own machines. For ZooKeeper, add `zoo.cfg`."))
+    .settled_by(QUORUM)
+    .open_while(|cluster, _| arbiters(cluster).len() == 1 && !separate_machines(cluster, true).is_empty())
+    .affecting(Scope::When(may_lose_quorum));
 
-pub(super) const CONTROLLERS: Fact = Fact {
-    command: QUORUM,
-    is_open: |cluster, _| arbiters(cluster).len() == 1 && !separate_machines(cluster, true).is_empty(),
-    scope: Scope::When(may_lose_quorum),
-    ..Fact::new(
-        "controllers",
-        |_| words!("where the controllers run"),
-        |_| words!("Controllers are assumed to have their own machines. For ZooKeeper, add `zoo.cfg`."),
-    )
-};
+pub(super) const VOTERS: Fact = Fact::named("voters", |_| words!("which controllers vote"))
+    .assuming(|_| words!("Every controller is assumed to have joined the quorum as a voter."))
+    .settled_by(QUORUM)
+    .affecting(WRITES);
 
-pub(super) const VOTERS: Fact = Fact {
-    command: QUORUM,
-    scope: WRITES,
-    ..Fact::new(
-        "voters",
-        |_| words!("which controllers vote"),
-        |_| words!("Every controller is assumed to have joined the quorum as a voter."),
-    )
-};
-
-pub(super) const ENSEMBLE: Fact = Fact {
-    command: "cat zoo.cfg",
-    // One or two addresses may be a load balancer, or a part of the ensemble.
-    alternatives: |cluster, _| {
+/// One or two addresses may be a load balancer, or a part of the ensemble.
+pub(super) const ENSEMBLE: Fact = Fact::named("zookeeper-servers", |_| words!("the ZooKeeper servers"))
+    .assuming(|_| words!("`zookeeper.connect` is assumed to list exactly the voting ZooKeeper servers."))
+    .settled_by("cat zoo.cfg")
+    .otherwise(|cluster, _| {
         let mut other = cluster.clone();
         for _ in arbiters(cluster).len()..3 {
             other.nodes.push(Member { arbiter: true, ..Member::new(other.fresh_name("zookeeper-")) });
         }
         Vec::from_iter((other.nodes.len() > cluster.nodes.len()).then_some(other))
-    },
-    ..Fact::new(
-        "zookeeper-servers",
-        |_| words!("the ZooKeeper servers"),
-        |_| words!("`zookeeper.connect` is assumed to list exactly the voting ZooKeeper servers."),
-    )
-};
+    });
 
-pub(super) const INTERNAL_TOPICS: Fact = Fact::new(
-    "internal-topics",
-    |_| words!("the internal topics"),
-    |_| words!("An undescribed internal topic has under 3 replicas, so its clients may stop sooner."),
-);
+pub(super) const INTERNAL_TOPICS: Fact = Fact::named("internal-topics", |_| words!("the internal topics"))
+    .assuming(|_| {
+        words!("An undescribed internal topic has under 3 replicas, so its clients may stop sooner.")
+    })
+    .always_shown();
 
-pub(super) const CONTROLLER_HOSTS: Fact = Fact {
-    command: BROKERS,
-    is_open: |cluster, _| !separate_machines(cluster, true).is_empty(),
-    scope: Scope::When(may_lose_quorum),
-    ..Fact::new("controller-hosts", CONTROLLERS.name, |_| {
+pub(super) const CONTROLLER_HOSTS: Fact = Fact::named("controller-hosts", CONTROLLERS.name)
+    .assuming(|_| {
         words!(
-            "Controllers are assumed to have their own machines. Their addresses are in `controller.quorum.voters` or `zoo.cfg`."
+            "Controllers are assumed to have their own machines. The input needs both `controller.quorum.voters` (or `zoo.cfg`) and the output of `kafka-broker-api-versions`."
         )
     })
-};
+    .open_while(|cluster, _| !separate_machines(cluster, true).is_empty())
+    .affecting(Scope::When(may_lose_quorum));
 
-pub(super) const BROKER_HOSTS: Fact = Fact {
-    command: BROKERS,
-    ..Fact::new(
-        "broker-hosts",
-        |_| words!("where the brokers run"),
-        |_| words!("Brokers with unknown addresses are assumed to run on different machines."),
-    )
-};
+pub(super) const BROKER_HOSTS: Fact = Fact::named("broker-hosts", |_| words!("where the brokers run"))
+    .assuming(|_| words!("Brokers with unknown addresses are assumed to run on different machines."))
+    .settled_by(BROKERS);
 
-pub(super) const RACKS: Fact = Fact {
-    command: BROKERS,
-    is_open: |cluster, _| cluster.sites.is_empty(),
-    ..Fact::new(
-        "racks",
-        |_| phrases::name("broker.rack"),
-        |_| words!("Racks are ignored, because one is unknown or there are over {SITES_MAX}.", SITES_MAX),
-    )
-};
+pub(super) const RACKS: Fact = Fact::named("racks", |_| phrases::name("broker.rack"))
+    .assuming(|_| {
+        words!("Racks are ignored, because one is unknown or there are over {SITES_MAX}.", SITES_MAX)
+    })
+    .settled_by(BROKERS)
+    .open_while(|cluster, _| cluster.sites.is_empty());
 
 fn running_but_lagging(cluster: &Cluster) -> Cluster {
     let mut other = cluster.clone();
@@ -208,40 +142,26 @@ fn running_but_lagging(cluster: &Cluster) -> Cluster {
 }
 
 fn arbiters(cluster: &Cluster) -> NodeSet {
-    NodeId::all(cluster.nodes.len()).filter(|id| cluster.nodes[id.index()].arbiter).collect()
+    select(&cluster.nodes, |node| node.arbiter)
 }
 
 /// The machines that have only controllers, or only brokers.
 fn separate_machines(cluster: &Cluster, of_controllers: bool) -> Vec<NodeSet> {
     let fits = |node: &usize| cluster.nodes[*node].arbiter == of_controllers;
-    let machine =
-        |node| Some(cluster.on_machine_of(node)).filter(|all| all[0] == node && all.iter().all(fits));
-    (0..cluster.nodes.len())
-        .filter(fits)
-        .filter_map(machine)
-        .map(|all| all.into_iter().map(NodeId::at).collect())
-        .collect()
-}
-
-/// The nodes that are down or isolated, and the number of machines among them that have only brokers.
-fn failed(cluster: &Cluster, steps: &[Step]) -> (NodeSet, usize) {
-    let damage = Damage::of(steps);
-    let is_down = |node: &usize| {
-        !cluster.nodes[*node].started
-            || damage.has(*node, cluster.nodes[*node].place())
-            || damage.isolated.contains(node)
-    };
-    let down: NodeSet = (0..cluster.nodes.len())
-        .filter(is_down)
-        .flat_map(|node| cluster.lost_with(node))
-        .map(NodeId::at)
-        .collect();
-    (down, separate_machines(cluster, false).iter().filter(|machine| machine.minus(down).is_empty()).count())
+    let machines = (0..cluster.nodes.len()).filter(fits).map(|node| (node, cluster.on_machine_of(node)));
+    let separate = machines.filter(|(node, all)| all[0] == *node && all.iter().all(fits));
+    separate.map(|(_, all)| all.into_iter().map(NodeId::at).collect()).collect()
 }
 
 /// Whether the quorum is lost if each failed broker's machine is also the machine of a dedicated controller.
 fn may_lose_quorum(cluster: &Cluster, steps: &[Step]) -> bool {
-    let ((down, brokers), mut machines) = (failed(cluster, steps), separate_machines(cluster, true));
+    let damage = Damage::of(steps);
+    let failed = cluster.nodes.iter().enumerate().filter(|(index, node)| {
+        !node.started || damage.has(*index, node.place()) || damage.isolated.contains(index)
+    });
+    let down: NodeSet = failed.flat_map(|(index, _)| cluster.lost_with(index)).map(NodeId::at).collect();
+    let brokers = separate_machines(cluster, false).iter().filter(|own| own.minus(down).is_empty()).count();
+    let mut machines = separate_machines(cluster, true);
     machines.sort_by_cached_key(|machine| u64::MAX - machine.minus(down).len() as u64);
     let (voters, lost) = (arbiters(cluster), machines.into_iter().take(brokers).fold(down, NodeSet::or));
     lost != down && voters.minus(lost).len() <= voters.len() / 2

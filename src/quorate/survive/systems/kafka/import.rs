@@ -66,15 +66,16 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         ));
     }
     let live = servers::registered(text, report);
-    stopped.extend(live.iter().filter(|own| own.is_down).filter_map(|own| own.id));
-    let is_missing = |id: &u64| !stopped.contains(id) && live.iter().all(|own| own.id != Some(*id));
-    if !live.is_empty() && brokers.iter().any(is_missing) {
-        report.assume(&facts::UNREGISTERED, "");
+    let is_live = |id: u64| live.iter().rfind(|own| own.id == Some(id)).is_some_and(|own| !own.is_down);
+    let down: Vec<u64> = brokers.iter().copied().filter(|id| !live.is_empty() && !is_live(*id)).collect();
+    if down.len() == brokers.len() {
+        return Err(whole(words!("from a cluster with a running broker"), words!("no live replica")));
     }
     known.extend(live);
     let mut cluster = servers::cluster(&brokers, &voters, &ensemble, &known, report);
     for (node, id) in cluster.nodes.iter_mut().zip(brokers.iter().chain(voters.iter().map(|(id, _)| id))) {
-        node.started = !stopped.contains(id);
+        node.down = down.contains(id) && !stopped.contains(id);
+        node.started = !node.down && !stopped.contains(id);
         // A single controller stands for a whole quorum, which must be running.
         if node.arbiter && voters.len() > 1 {
             kraft::apply_lag(node, *id, report);
@@ -155,11 +156,8 @@ fn voters(text: &str, brokers: &[u64], known: &[Server], report: &mut Report) ->
         return Ok(listed);
     }
     report.assume(&facts::VOTERS, "");
-    Ok(if brokers.iter().all(has_file) {
-        ids.into_iter().map(|id| (id, String::new())).collect()
-    } else {
-        listed
-    })
+    let is_complete = brokers.iter().all(has_file);
+    Ok(if is_complete { ids.into_iter().map(|id| (id, String::new())).collect() } else { listed })
 }
 
 /// Parses a setting, or returns `None` if it does not affect the results.
@@ -201,21 +199,15 @@ fn topic_settings(
 ) -> Result<Settings, Refusal> {
     let mut settings = Settings::new();
     for (name, default) in [(MIN_ISR, Value::from(1)), (UNCLEAN, false.into())] {
-        let pair = topic
-            .configs()
-            .filter_map(|item| item.split_once('='))
-            .filter(|(key, _)| key.trim() == name)
-            .last();
+        let pairs = topic.configs().filter_map(|item| item.split_once('='));
+        let pair = pairs.filter(|(key, _)| key.trim() == name).last();
         let own =
             topic.header.zip(pair).map_or(Ok(None), |(line, (_, text))| setting(line, name, text.trim()))?;
-        let inherited = || {
-            general
-                .get(name)
-                .cloned()
-                .or(is_complete.then_some(default))
-                .inspect(|_| report.assume(&facts::DEFAULTS, ""))
-        };
-        settings.extend(own.or_else(inherited).map(|value| (name.to_owned(), value)));
+        let inherited = general.get(name).cloned().or(is_complete.then_some(default));
+        if own.is_none() && inherited.is_some() {
+            report.assume(&facts::DEFAULTS, "");
+        }
+        settings.extend(own.or(inherited).map(|value| (name.to_owned(), value)));
     }
     Ok(settings)
 }

@@ -3,7 +3,6 @@
 //! The controller elects the first live member of the ISR, and only the controller can change the ISR. A leader that is
 //! cut off from the controller does not learn that it has been replaced.
 
-use super::facts::INTERNAL_TOPICS;
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Place, Refusal, Words, words};
 use crate::survive::model::durability::Remedy;
@@ -47,7 +46,7 @@ impl Kafka {
 
     /// A listed partition. The path of a refusal is relative to the partition.
     pub fn of(cluster: &Cluster, partition: &Partition) -> Result<Self, Refusal> {
-        let id = |name: &String| cluster.nodes.iter().position(|node| node.name == *name).map(NodeId::at);
+        let id = |name: &String| cluster.index_of(name).map(NodeId::at);
         Place::named("options", &partition.options.clone().into()).fields(&[MIN_ISR, UNCLEAN])?;
         let mut settings =
             Cluster { options: cluster.options.clone(), ..Cluster::new(cluster.system, Vec::new()) };
@@ -58,11 +57,8 @@ impl Kafka {
         let order = partition.replicas.iter().filter_map(id).collect();
         let own =
             Self::on(cluster, order, partition.lagging.iter().filter_map(id).collect(), &Options(&settings))?;
-        let leader = partition
-            .leader
-            .as_ref()
-            .and_then(|name| id(name).filter(|id| own.isr.contains(*id)).or(own.leader));
-        Ok(Self { leader, ..own })
+        let in_sync = |name| id(name).filter(|id| own.isr.contains(*id)).or(own.leader);
+        Ok(Self { leader: partition.leader.as_ref().and_then(in_sync), ..own })
     }
 
     fn on(
@@ -96,19 +92,16 @@ impl Kafka {
         if self.waits() { self.min_isr as usize } else { 1 }
     }
 
+    /// The indices of its brokers: the leader, and then the others in order of preference.
+    pub fn brokers(&self) -> Vec<usize> {
+        let followers = self.order.iter().copied().filter(|id| Some(*id) != self.leader);
+        self.leader.into_iter().chain(followers).map(NodeId::index).collect()
+    }
+
     /// The state before any failure.
     pub fn start(&self) -> State {
         let primary = self.leader.unwrap_or(self.order[0]);
-        State {
-            primary,
-            in_sync: self.isr.minus(NodeSet::only(primary)),
-            registered: NodeSet::EMPTY,
-            is_promoted: false,
-            lost_with: None,
-            verdict: Verdict::Writes,
-            tally: Tally::default(),
-            clause: isr_size,
-        }
+        State::new(primary, self.isr.minus(NodeSet::only(primary)))
     }
 
     fn copies(&self, followers: NodeSet) -> Tally {
@@ -207,12 +200,10 @@ impl Controller for Kafka {
         })
     }
 
-    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
-        let internal = cluster.assumptions.iter().filter(|id| *id == INTERNAL_TOPICS.id);
-        let unread = (!self.waits() && self.min_isr > 1).then(|| {
+    fn warnings(&self) -> Vec<Words> {
+        Vec::from_iter((!self.waits() && self.min_isr > 1).then(|| {
             words!("With acks=1, consumers see no new records while the ISR is below min.insync.replicas.")
-        });
-        internal.map(|_| (INTERNAL_TOPICS.assumption)("")).chain(unread).collect()
+        }))
     }
 
     fn data_caveat(&self) -> Option<Words> {

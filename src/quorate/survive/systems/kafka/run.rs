@@ -1,7 +1,7 @@
 //! Simulates the Kafka partition that decides a row, with timeouts that fit between two steps.
 
 use super::rule::Kafka;
-use super::topic::{Weakest, weakest_partition};
+use super::topic::weakest_partition;
 use crate::model::SettingValue::{Number, Switch};
 use crate::model::{NodeId, Time};
 use crate::scenario::{Scenario, Words, words};
@@ -18,7 +18,7 @@ pub(super) fn of(
     steps: &[Step],
     holders: &[usize],
 ) -> Result<Scenario, Words> {
-    let kafka = weakest_partition(cluster, steps).map_err(reason)?.settings;
+    let kafka = weakest_partition(cluster, steps).map_err(reason)?;
     if kafka.leader.is_none() {
         return Err(words!("This cluster cannot be simulated, because one of its partitions has no leader."));
     }
@@ -52,12 +52,13 @@ pub(super) fn of(
 /// The brokers of the deciding partition, and one controller.
 pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast {
     let mut cast = run::servers_first(cluster, steps, None);
-    if let Ok(Weakest { nodes, settings }) = weakest_partition(cluster, steps)
+    if let Ok(kafka) = weakest_partition(cluster, steps)
         && !cluster.partitions.is_empty()
     {
+        let nodes = kafka.brokers();
         cast.nodes.retain(|node| cluster.nodes[*node].arbiter);
         cast.nodes = [&nodes[..], &cast.nodes].concat();
-        let in_sync = cast.such(&|node| settings.isr.contains(NodeId::at(node)));
+        let in_sync = cast.such(&|node| kafka.isr.contains(NodeId::at(node)));
         let lagging = cast.such(&|node| nodes.contains(&node) && cluster.nodes[node].started).minus(in_sync);
         if !lagging.is_empty() {
             // Their fetch requests are lost, so they leave the ISR before the first step.

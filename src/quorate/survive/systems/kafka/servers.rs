@@ -100,10 +100,10 @@ pub(super) fn cluster(
     let are_small = ids.iter().all(|id| *id <= PUBLIC_ID_MAX);
     let kafka = ids.iter().copied().enumerate().map(|(index, id)| {
         let sources = || known.iter().filter(|own| own.id == Some(id));
-        let listed = voters
-            .iter()
-            .filter(|(own, host)| *own == id && !host.is_empty())
-            .map(|(_, host)| host.to_ascii_lowercase());
+        let listed = voters.iter().filter(|(own, host)| *own == id && !host.is_empty());
+        // The port belongs to the controller, even if the same process is a broker too.
+        let spelling = if index < brokers.len() { hosts::host } else { str::to_ascii_lowercase };
+        let listed = listed.map(|(_, address)| spelling(address));
         let server = Server {
             id: Some(id),
             is_controller: index >= brokers.len(),
@@ -129,14 +129,12 @@ pub(super) fn cluster(
     let has_no_quorum = servers.len() == brokers.len();
     let has_separate = (brokers.len()..servers.len()).any(|node| !cluster.is_guest(node));
     let has_racks = assign_racks(&mut cluster, &servers);
+    let lacks_address = servers[..brokers.len()].iter().any(|own| own.hosts.is_empty());
     for (fact, applies) in [
         (&facts::CONTROLLERS, has_no_quorum),
         (&facts::CONTROLLER_HOSTS, has_separate && !are_known),
         (&CONTROLLER_SITES, has_separate || has_no_quorum),
-        (
-            &facts::BROKER_HOSTS,
-            brokers.len() > 1 && servers[..brokers.len()].iter().any(|own| own.hosts.is_empty()),
-        ),
+        (&facts::BROKER_HOSTS, brokers.len() > 1 && lacks_address),
         (&facts::RACKS, !has_racks && known.iter().any(|own| own.rack.is_some())),
     ] {
         if applies {

@@ -13,22 +13,12 @@ use crate::survive::model::{Cluster, Loss, Member, Step, phrases};
 use crate::survive::systems::failover::{Controller, Failover, Net, State};
 use std::cell::RefCell;
 
-/// The partition that decides whether writes are accepted after some steps.
-pub(super) struct Weakest {
-    /// The indices of its brokers: the leader, and then the others in order of preference.
-    pub nodes: Vec<usize>,
-    /// Its settings, initial ISR and initial leader.
-    pub settings: Kafka,
-}
-
 /// Finds the partition that decides a row. If the cluster lists no partitions, it is on all brokers.
-pub(super) fn weakest_partition(cluster: &Cluster, steps: &[Step]) -> Result<Weakest, Refusal> {
-    let settings = match cluster.partitions.is_empty() {
-        true => Kafka::new(cluster)?,
-        false => Topics::new(cluster).map(|rule| rule.partitions[rule.impact(steps).weakest].clone())?,
-    };
-    let followers = settings.order.iter().copied().filter(|id| Some(*id) != settings.leader);
-    Ok(Weakest { nodes: settings.leader.into_iter().chain(followers).map(NodeId::index).collect(), settings })
+pub(super) fn weakest_partition(cluster: &Cluster, steps: &[Step]) -> Result<Kafka, Refusal> {
+    match cluster.partitions.is_empty() {
+        true => Kafka::new(cluster),
+        false => Topics::new(cluster).map(|rule| rule.partitions[rule.impact(steps).weakest].clone()),
+    }
 }
 
 /// The effect of some steps on all partitions, which are identified by index.
@@ -67,7 +57,6 @@ fn ambiguous(_: Words, _: Tally) -> Words {
 
 /// Fills `courses` with the possible final states of a partition, each with the leader before the last step.
 fn follow(partition: &Kafka, stages: &[Vec<Net>], courses: &mut Vec<(NodeId, State)>) {
-    let key = |own: &State| (own.primary, own.in_sync, own.lost_with, own.verdict);
     let start = partition.start();
     courses.clear();
     courses.push((start.primary, start));
@@ -77,7 +66,7 @@ fn follow(partition: &Kafka, stages: &[Vec<Net>], courses: &mut Vec<(NodeId, Sta
             let before = courses[index].1;
             for net in nets {
                 let after = partition.settle(net, &before);
-                if courses[count..].iter().all(|(_, known)| key(known) != key(&after)) {
+                if courses[count..].iter().all(|(_, known)| !known.is_like(&after)) {
                     courses.push((before.primary, after));
                 }
             }
@@ -147,16 +136,10 @@ impl Topics {
         for (index, partition) in self.partitions.iter().enumerate() {
             follow(partition, &stages, &mut courses);
             let running = partition.replicas.and(net.up);
-            let (mut worst, mut may_write) = (courses[0].1, false);
             for (old, state) in &courses {
-                if state.verdict < worst.verdict {
-                    worst = *state;
-                }
-                may_write |= state.verdict.writes();
                 if state.verdict.writes() && impact.impairment.is_none() {
                     impact.impairment = partition.impairment(net, state);
                 }
-                impact.losing = impact.losing.or(state.lost_with.map(|followers| (index, *old, followers)));
                 impact.has_failed_over |= Some(state.primary) != partition.leader;
                 impact.keeps_leaders &= state.verdict.writes()
                     || state.verdict != Verdict::Stops && running.minus(net.reach(*old)).is_empty();
@@ -164,9 +147,12 @@ impl Topics {
                     if state.verdict == Verdict::BothSides { net.reach(*old) } else { NodeSet::EMPTY };
                 served = served.and(net.reach(state.primary).or(stale));
             }
-            if may_write && !worst.verdict.writes() {
+            let mut worst = courses.iter().min_by_key(|(_, state)| state.verdict).unwrap_or(&courses[0]).1;
+            if !worst.verdict.writes() && courses.iter().any(|(_, state)| state.verdict.writes()) {
                 (worst.verdict, worst.clause) = (Verdict::Undetermined, ambiguous);
             }
+            let losing = courses.iter().find_map(|(old, state)| Some((index, *old, state.lost_with?)));
+            impact.losing = impact.losing.or(losing);
             impact.without_copy = impact.without_copy.or(running.is_empty().then_some(index));
             // With acks=1, the minimum is not in the tally, but it still matters to consumers.
             let spare = worst.tally.margin() + partition.need() as i128 - i128::from(partition.min_isr);
@@ -174,10 +160,7 @@ impl Topics {
             if lowest.is_none_or(|lowest| rank < lowest) {
                 (lowest, impact.weakest) = (Some(rank), index);
                 // If several partitions lose a write, report the one that is simulated.
-                impact.losing = courses
-                    .iter()
-                    .find_map(|(old, state)| Some((index, *old, state.lost_with?)))
-                    .or(impact.losing);
+                impact.losing = losing.or(impact.losing);
                 impact.finding =
                     Finding { verdict: worst.verdict, ..Finding::stops(worst.tally, worst.clause) };
             }
@@ -225,9 +208,9 @@ impl Rule for Topics {
         gone.into_iter().chain(impairment).chain([weakest]).fold(self.base.side_effects(steps), phrases::then)
     }
 
-    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
+    fn warnings(&self, _: &Cluster) -> Vec<Words> {
         let strictest = self.partitions.iter().max_by_key(|own| (!own.waits(), own.min_isr));
-        strictest.map(|own| own.warnings(cluster)).unwrap_or_default()
+        strictest.map(Kafka::warnings).unwrap_or_default()
     }
 
     /// Crashes stop writes if a partition has too few replicas left, or needs a controller quorum that has been lost.

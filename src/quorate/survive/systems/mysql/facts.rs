@@ -30,9 +30,10 @@ pub(super) const ALL: &[Fact] = &[
 ];
 
 /// The subject is the number of replicas that are known to exist.
-pub(super) const REPLICA_COUNT: Fact = Fact {
-    command: STATUS,
-    alternatives: |cluster, known| {
+pub(super) const REPLICA_COUNT: Fact = Fact::named("replica-count", |_| words!("the number of replicas"))
+    .assuming(|_| words!("The number of replicas is a guess."))
+    .settled_by(STATUS)
+    .otherwise(|cluster, known| {
         let mut more = cluster.clone();
         more.nodes.push(Member { nosync: known != "0", ..Member::new("unlisted") });
         let fewer = (known.parse().unwrap_or(0)..cluster.nodes.len() - 1).map(|count| {
@@ -41,54 +42,42 @@ pub(super) const REPLICA_COUNT: Fact = Fact {
             other
         });
         fewer.chain([more]).collect()
-    },
-    ..Fact::new(
-        "replica-count",
-        |_| words!("the number of replicas"),
-        |_| words!("The number of replicas is a guess."),
-    )
-};
+    });
 
-pub(super) const SEMI_SYNC_REPLICAS: Fact = Fact {
-    command: STATUS,
-    is_open: |cluster, _| cluster.options.get(ENABLED).is_none_or(|is_on| *is_on == true),
-    alternatives: |cluster, _| {
-        let count = cluster.options.get(COUNT).and_then(Value::as_u64).unwrap_or(1);
-        [0, count as usize].into_iter().flat_map(|count| with_semi_sync(cluster, count)).collect()
-    },
-    ..Fact::new(
-        "semi-sync-replicas",
-        |_| words!("the number of semi-synchronous replicas"),
-        |_| words!("All replicas are assumed to be semi-synchronous."),
-    )
-};
+pub(super) const SEMI_SYNC_REPLICAS: Fact =
+    Fact::named("semi-sync-replicas", |_| words!("the number of semi-synchronous replicas"))
+        .assuming(|_| words!("All replicas are assumed to be semi-synchronous."))
+        .settled_by(STATUS)
+        .open_while(|cluster, _| cluster.options.get(ENABLED).is_none_or(|is_on| *is_on == true))
+        .otherwise(|cluster, _| {
+            let count = cluster.options.get(COUNT).and_then(Value::as_u64).unwrap_or(1);
+            [0, count as usize].into_iter().flat_map(|count| with_semi_sync(cluster, count)).collect()
+        });
 
-pub(super) const ASYNC_REPLICAS: Fact = Fact {
-    alternatives: |cluster, _| {
-        with_semi_sync(cluster, cluster.nodes.iter().skip(1).filter(|node| !node.nosync).count())
-    },
-    ..Fact::new(
-        "async-replicas",
-        |_| words!("which replicas are asynchronous"),
-        |_| words!("The asynchronous replicas (`nosync`) are assumed to be the last in the list."),
-    )
-};
+pub(super) const ASYNC_REPLICAS: Fact =
+    Fact::named("async-replicas", |_| words!("which replicas are asynchronous"))
+        .assuming(|_| {
+            words!("The last replicas are assumed to be `nosync`, but losing any may stall commits.")
+        })
+        .always_shown()
+        .otherwise(|cluster, _| {
+            with_semi_sync(cluster, cluster.nodes.iter().skip(1).filter(|node| !node.nosync).count())
+        });
 
 /// Only stored documents have this assumption, because the importer rejects such a source.
-const FALLEN_BACK: Fact = Fact {
-    alternatives: |cluster, _| vec![cluster.with_option(ENABLED, false)],
-    ..Fact::new(
-        "semi-sync-off",
-        |_| words!("whether semi-synchronous replication resumes"),
-        |_| words!("The source has fallen back to asynchronous replication, and is assumed to recover."),
-    )
-};
+const FALLEN_BACK: Fact =
+    Fact::named("semi-sync-off", |_| words!("whether semi-synchronous replication resumes"))
+        .assuming(|_| {
+            words!("The source has fallen back to asynchronous replication, and is assumed to recover.")
+        })
+        .otherwise(|cluster, _| vec![cluster.with_option(ENABLED, false)]);
 
 /// The subject is the name of a variable without [`PREFIX`].
-pub(super) const VARIABLE: Fact = Fact {
-    command: STATUS,
-    is_open: |cluster, name| !cluster.options.contains_key(&format!("{PREFIX}{name}")),
-    alternatives: |cluster, name| {
+pub(super) const VARIABLE: Fact = Fact::named("variable", variable)
+    .assuming(|name| words!("`{name}` is assumed to have its default value.", name = variable(name)))
+    .settled_by(STATUS)
+    .open_while(|cluster, name| !cluster.options.contains_key(&format!("{PREFIX}{name}")))
+    .otherwise(|cluster, name| {
         let name = format!("{PREFIX}{name}");
         let value: Value = match name.as_str() {
             TIMEOUT => u32::MAX.into(),
@@ -97,25 +86,22 @@ pub(super) const VARIABLE: Fact = Fact {
             _ => "OFF".into(),
         };
         vec![cluster.with_option(&name, value)]
-    },
-    ..Fact::new("variable", variable, |name| {
-        words!("`{name}` is assumed to have its default value.", name = variable(name))
-    })
-};
+    });
 
 /// The subject is the name of a variable without [`PREFIX`].
 pub(super) const CONFLICT: Fact = Fact { name: variable, ..failover::CONFLICT };
 
 /// The subject is a variable that delays writing commits to disk.
-pub(super) const FLUSH: Fact = Fact::new("delayed-flush", phrases::name, |name| {
-    words!("`{name}` is not 1, so a source that restarts after a power failure can lose commits.", name)
-});
+pub(super) const FLUSH: Fact = Fact::named("delayed-flush", phrases::name)
+    .assuming(|name| {
+        words!("`{name}` is not 1, so a source that restarts after a power failure can lose commits.", name)
+    })
+    .always_shown();
 
-pub(super) const HOSTS: Fact = Fact::new(
-    "separate-hosts",
-    |_| words!("the servers’ hosts"),
-    |_| words!("The input is assumed to come from the source, and each machine to have one address."),
-);
+pub(super) const HOSTS: Fact =
+    Fact::named("separate-hosts", |_| words!("the servers’ hosts")).assuming(|_| {
+        words!("The input is assumed to come from the source, and each machine to have one address.")
+    });
 
 fn variable(name: &str) -> Words {
     phrases::name(&format!("{PREFIX}{name}"))
@@ -135,15 +121,10 @@ fn with_semi_sync(cluster: &Cluster, count: usize) -> Vec<Cluster> {
     .collect()
 }
 
-pub(super) const NEW_SOURCE: Fact = Fact {
-    is_open: |cluster, _| MySql::new(cluster).is_ok_and(|own| own.count > 0 && own.timeout_ms.is_none()),
-    scope: Scope::When(may_block_after_promotion),
-    ..Fact::new(
-        "new-source",
-        |_| words!("the new source's settings"),
-        |_| words!("A promoted replica is assumed to commit without waiting for other replicas."),
-    )
-};
+pub(super) const NEW_SOURCE: Fact = Fact::named("new-source", |_| words!("the new source's settings"))
+    .assuming(|_| words!("A promoted replica is assumed to commit without waiting for other replicas."))
+    .open_while(|cluster, _| MySql::new(cluster).is_ok_and(|own| own.count > 0 && own.timeout_ms.is_none()))
+    .affecting(Scope::When(may_block_after_promotion));
 
 fn may_block_after_promotion(cluster: &Cluster, steps: &[Step]) -> bool {
     let (Ok(rule), Ok(mysql)) = (Failover::new(cluster, MySql::new), MySql::new(cluster)) else {

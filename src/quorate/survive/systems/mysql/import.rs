@@ -66,7 +66,11 @@ struct Seen {
     is_list_open: bool,
     /// The server ID of each replica's source.
     source_ids: Vec<String>,
-    source_hosts: Vec<String>,
+    /// The line on which the current section or reply starts.
+    section: usize,
+    /// The values of `server_id`, and those of `hostname` and `report_host`, each with its section.
+    own_ids: Vec<(usize, String)>,
+    own_hosts: Vec<(usize, String)>,
     /// Whether absent variables have their defaults.
     is_complete: bool,
 }
@@ -78,6 +82,9 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let mut file = 0;
     for line in lines(text) {
         is_for_client &= file == report.file_of(line) && !line.is_prompt();
+        if file != report.file_of(line) || line.is_prompt() || line.text.starts_with('[') {
+            seen.section = line.number;
+        }
         file = report.file_of(line);
         let words = split(line);
         let prompt = words.iter().take(3).position(|word| word.ends_with('>')).map_or(0, |index| index + 1);
@@ -171,32 +178,25 @@ impl Seen {
         if let Some(name) = name.strip_prefix("skip_").filter(|own| own.starts_with(PREFIX)) {
             return self.variable(line, name, Some("off"), report);
         }
-        let (value, expected) = match name {
-            WAIT_NO_REPLICA => (
-                text.map_or(Some(true), switch).map(|is_on| if is_on { "ON" } else { "OFF" }.into()),
-                words!("ON or OFF for `{name}`", name),
-            ),
+        let on_or_off = || refuse(line, words!("ON or OFF for `{name}`", name));
+        let value: Value = match name {
+            WAIT_NO_REPLICA => {
+                let is_on = text.map_or(Some(true), switch).ok_or_else(on_or_off)?;
+                Value::from(if is_on { "ON" } else { "OFF" })
+            }
             // An option file can enable a variable by its name alone.
-            ENABLED | STATUS => (
-                text.map_or_else(|| (!line.text.contains(['|', '=', ':'])).then_some(true), switch)
-                    .map(Value::from),
-                words!("ON or OFF for `{name}`", name),
-            ),
-            TIMEOUT | COUNT | CLIENTS => {
-                let number = text.and_then(|text| text.parse::<u64>().ok());
-                (
-                    number.map(|own| own.min(u32::MAX.into()).into()),
-                    words!("a whole number for `{name}`", name),
-                )
-            }
-            WAIT_POINT => {
-                let point =
-                    text.map(str::to_ascii_uppercase).filter(|own| WAIT_POINTS.contains(&own.as_str()));
-                (point.map(Value::from), words!("AFTER_SYNC or AFTER_COMMIT for `{name}`", name))
-            }
+            ENABLED | STATUS if text.is_none() && !line.text.contains(['|', '=', ':']) => true.into(),
+            ENABLED | STATUS => text.and_then(switch).ok_or_else(on_or_off)?.into(),
+            TIMEOUT | COUNT | CLIENTS => match text.and_then(|text| text.parse::<u64>().ok()) {
+                Some(number) => number.min(u32::MAX.into()).into(),
+                None => return Err(refuse(line, words!("a whole number for `{name}`", name))),
+            },
+            WAIT_POINT => match text.map(str::to_ascii_uppercase) {
+                Some(point) if WAIT_POINTS.contains(&point.as_str()) => point.into(),
+                _ => return Err(refuse(line, words!("AFTER_SYNC or AFTER_COMMIT for `{name}`", name))),
+            },
             _ => return self.other_variable(name, text, report),
         };
-        let value = value.ok_or_else(|| refuse(line, expected))?;
         if self.values.insert(name.into(), value.clone()).is_some_and(|before| before != value) {
             report.assume(&facts::CONFLICT, name.trim_start_matches(PREFIX));
         }
@@ -223,7 +223,10 @@ impl Seen {
                 return Err(degraded(words!("a replica that has stopped replicating")));
             }
             ("source_id:", Some(id)) => self.source_ids.push(id.into()),
-            ("hostname" | "report_host", Some(host)) if host != "null" => self.source_hosts.push(host.into()),
+            ("server_id", Some(id)) => self.own_ids.push((self.section, id.into())),
+            ("hostname" | "report_host", Some(host)) if host != "null" => {
+                self.own_hosts.push((self.section, host.into()))
+            }
             // Only a full listing has this variable. Older servers lack some of the others.
             ("rpl_semi_sync_source_trace_level", _) => self.is_complete |= self.values.contains_key(TIMEOUT),
             ("wsrep_cluster_address" | "group_replication_group_name", Some(_)) => {
@@ -302,17 +305,16 @@ impl Seen {
 
     /// The source and `count` replicas. The first server on each machine is named after it.
     fn servers(&self, listed: &[(String, String)], count: usize, report: &mut Report) -> Vec<Member> {
+        let is_replica = |section| listed.iter().any(|(id, _)| self.own_ids.contains(&(section, id.clone())));
+        let sources = || self.own_hosts.iter().filter(|own| !is_replica(own.0)).map(|own| &own.1);
         // With the files of several servers, it is unknown which host is the source's.
-        let is_only = |host: &&String| {
-            self.source_hosts
-                .iter()
-                .all(|own| hosts::is_same(own, host) || hosts::kind(own) != hosts::kind(host))
-        };
-        let mut addresses = vec![self.source_hosts.first().filter(is_only).map_or("", String::as_str)];
+        let may_match = |a: &str, b: &str| hosts::is_same(a, b) || hosts::kind(a) != hosts::kind(b);
+        let is_only = |host: &&String| sources().all(|own| may_match(own, host));
+        let mut addresses = vec![sources().next().filter(is_only).map_or("", String::as_str)];
         addresses.extend((0..count).map(|index| listed.get(index).map_or("", |own| &own.1)));
         let neighbour = |index: usize| {
             let is_same = |own: &str| hosts::is_same(own, addresses[index]);
-            let is_local = is_same("localhost") || self.source_hosts.iter().any(|own| is_same(own));
+            let is_local = is_same("localhost") || sources().any(|own| is_same(own));
             addresses[..index].iter().position(|own| is_local || is_same(own))
         };
         let mut nodes: Vec<_> =

@@ -11,12 +11,10 @@ mod tests;
 
 use super::Descriptor;
 use super::failover::Failover;
-use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::model::{Attribute, OptionKind};
 use crate::survive::simulation::Model;
 
 const PREFIX: &str = "rpl_semi_sync_source_";
@@ -48,7 +46,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ],
         health: "SHOW REPLICAS",
         guide: "https://dev.mysql.com/doc/refman/8.4/en/replication-solutions-switch.html",
-        ..Profile::new("mysql-semisync", "MySQL", Design::Failover, new_rule)
+        ..Profile::new("mysql-semisync", "MySQL", Design::Failover, |cluster| {
+            Ok(Box::new(Failover::new(cluster, rule::MySql::new)?))
+        })
     },
     formats: &[Format {
         is_part: import::is_part,
@@ -58,7 +58,3 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     deployment: super::Deployment { keywords: &["mysql"], commands: &["SHOW VARIABLES", "SHOW REPLICAS"] },
     model: Model { cast: run::cast, ..Model::new(run::of) },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Failover::new(cluster, rule::MySql::new)?))
-}

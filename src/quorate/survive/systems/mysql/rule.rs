@@ -1,15 +1,16 @@
 //! MySQL with semi-synchronous replication. It has no automatic failover, so an operator is assumed to promote the most
 //! advanced replica when none reaches the source.
 
-use super::facts::FLUSH;
 use super::{COUNT, ENABLED, TIMEOUT, WAIT_NO_REPLICA, WAIT_POINT};
-use crate::model::{NodeId, NodeSet};
+use crate::model::NodeSet;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::Cluster;
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Tally, Verdict};
 use crate::survive::model::options::Options;
-use crate::survive::systems::failover::{Controller, Net, State, first, no_successor, primary_stays, tally};
+use crate::survive::systems::failover::{
+    Controller, Net, State, first, no_successor, primary_stays, select, tally,
+};
 
 /// A timeout of an hour or more is treated as infinite.
 const NEVER_MS: u32 = 3_600_000;
@@ -41,9 +42,7 @@ impl MySql {
             waits_alone,
             wait_ms: timeout_ms * u32::from(waits_alone),
             waits_after_commit: options.choice(WAIT_POINT)? == "AFTER_COMMIT",
-            semi_sync: NodeId::all(cluster.nodes.len())
-                .filter(|id| !cluster.nodes[id.index()].nosync)
-                .collect(),
+            semi_sync: select(&cluster.nodes, |node| !node.nosync),
         })
     }
 }
@@ -76,14 +75,11 @@ impl Controller for MySql {
         let is_mixed = need > 0 && !reached.minus(self.semi_sync).is_empty();
         let copies = net.copies(if is_mixed { reached.and(self.semi_sync) } else { reached }, need);
         let left = net.up.minus(NodeSet::only(old));
-        let Some(new) =
-            net.choose(left.and(before.in_sync)).or_else(|| net.choose(left)).filter(|_| reached.is_empty())
-        else {
+        let successor = net.choose(left.and(before.in_sync)).or_else(|| net.choose(left));
+        let Some(new) = successor.filter(|_| reached.is_empty()) else {
+            let clause = if is_mixed { acknowledged } else { primary_stays };
             return match is_up {
-                true => State {
-                    in_sync: reached,
-                    ..before.stays(copies, if is_mixed { acknowledged } else { primary_stays })
-                },
+                true => State { in_sync: reached, ..before.stays(copies, clause) },
                 false => before.with(Verdict::Stops, tally(0, net.servers.len() - 1, 1), no_successor),
             };
         };
@@ -94,10 +90,8 @@ impl Controller for MySql {
         if continues_alone {
             (state.verdict, state.clause) = (Verdict::BothSides, unfenced);
         }
-        let lost_with = first(
-            if continues_alone || had_timed_out { 0 } else { count },
-            acknowledging.minus(net.reach(new)),
-        );
+        let awaited = if continues_alone || had_timed_out { 0 } else { count };
+        let lost_with = first(awaited, acknowledging.minus(net.reach(new)));
         State { in_sync: net.replicas(new), is_promoted: true, lost_with, ..state }
     }
 
@@ -127,10 +121,8 @@ impl Controller for MySql {
             .then(|| words!("Commits wait {time}, then become asynchronous.", time = duration(self.wait_ms)))
     }
 
-    fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
-        let flushes =
-            cluster.assumptions.iter().filter_map(|id| id.strip_prefix(FLUSH.id)?.strip_prefix(':'));
-        let mut all: Vec<_> = flushes.map(FLUSH.assumption).collect();
+    fn warnings(&self) -> Vec<Words> {
+        let mut all = Vec::new();
         // The largest value is the usual way to disable the timeout.
         if self.count > 0 && (DEFAULT_TIMEOUT_MS + 1..u32::MAX).contains(&self.wait_ms) {
             let time = duration(self.wait_ms);

@@ -7,7 +7,7 @@ use crate::scenario::words;
 use crate::survive::model::damage::Damage;
 use crate::survive::model::facts::{Fact, Scope};
 use crate::survive::model::{Cluster, Member, Step, phrases};
-use crate::survive::systems::failover::{CONTROLLER_SITES, Failover};
+use crate::survive::systems::failover::{CONTROLLER_SITES, Failover, select};
 use serde_json::Value;
 
 pub(super) const ALL: &[Fact] = &[
@@ -29,122 +29,72 @@ pub(super) const ALL: &[Fact] = &[
 const STATUS: &str = "patronictl list; patronictl show-config";
 const STORE: &str = "etcdctl member list -w json";
 
-pub(super) const MEMBERS: Fact = Fact {
-    command: STATUS,
-    alternatives: with_other_primary,
-    scope: Scope::Everything,
-    ..Fact::new(
-        "members",
-        |_| words!("the member list"),
-        |_| words!("Each `patroni.yml` is assumed to be one server, and the first to be the primary."),
-    )
-};
+pub(super) const MEMBERS: Fact = Fact::named("members", |_| words!("the member list"))
+    .assuming(|_| words!("Each `patroni.yml` is assumed to be one server, and the first to be the primary."))
+    .settled_by(STATUS)
+    .otherwise(with_other_primary)
+    .affecting(Scope::Everything);
 
-pub(super) const SETTING: Fact = Fact {
-    command: STATUS,
-    is_open: |cluster, name| !cluster.options.contains_key(name),
-    alternatives: with_other_values,
-    ..Fact::new("setting", phrases::name, |name| {
-        words!("`{name}` is assumed to have its default value.", name)
-    })
-};
+pub(super) const SETTING: Fact = Fact::named("setting", phrases::name)
+    .assuming(|name| words!("`{name}` is assumed to have its default value.", name))
+    .settled_by(STATUS)
+    .open_while(|cluster, name| !cluster.options.contains_key(name))
+    .otherwise(with_other_values);
 
-pub(super) const INITIAL_SETTING: Fact = Fact {
-    command: STATUS,
-    alternatives: with_other_values,
-    ..Fact::new("initial-setting", phrases::name, |name| {
+pub(super) const INITIAL_SETTING: Fact = Fact::named("initial-setting", phrases::name)
+    .assuming(|name| {
         words!("`{name}` is assumed to still have its initial value from `bootstrap.dcs`.", name)
     })
-};
+    .settled_by(STATUS)
+    .otherwise(with_other_values);
 
-pub(super) const LOCAL_SETTINGS: Fact = Fact::new(
-    "local-settings",
-    |_| words!("the servers' local settings"),
-    |_| words!("It is assumed that no other `patroni.yml` overrides the pasted settings."),
-);
+pub(super) const LOCAL_SETTINGS: Fact =
+    Fact::named("local-settings", |_| words!("the servers' local settings"))
+        .assuming(|_| words!("It is assumed that no other `patroni.yml` overrides the pasted settings."));
 
-pub(super) const SYNC_STANDBYS: Fact = Fact {
-    command: STATUS,
-    scope: Scope::Everything,
-    ..Fact::new(
-        "sync-standbys",
-        |_| words!("the synchronous standbys"),
-        |_| words!("The listed roles contradict the synchronous settings, which are assumed to apply."),
-    )
-};
+pub(super) const SYNC_STANDBYS: Fact = Fact::named("sync-standbys", |_| words!("the synchronous standbys"))
+    .assuming(|_| words!("The listed roles contradict the synchronous settings, which are assumed to apply."))
+    .settled_by(STATUS)
+    .affecting(Scope::Everything);
 
-pub(super) const LAG: Fact = Fact {
-    alternatives: |cluster, name| {
-        let mut other = cluster.clone();
-        servers_named(cluster, name).into_iter().for_each(|node| other.nodes[node].lag = 1 << 32);
-        vec![other]
-    },
-    ..Fact::new(
-        "lag",
-        |name| words!("the lag of {name}", name),
-        |name| words!("The lag of {name} is assumed to be within `maximum_lag_on_failover`.", name),
-    )
-};
+pub(super) const LAG: Fact = Fact::named("lag", |name| words!("the lag of {name}", name))
+    .assuming(|name| words!("The lag of {name} is assumed to be within `maximum_lag_on_failover`.", name))
+    .otherwise(|cluster, name| {
+        vec![cluster.with_nodes(&servers_named(cluster, name), |node| node.lag = 1 << 32)]
+    });
 
 const STREAMING_ID: &str = "streaming";
 
-pub(super) const STREAMING: Fact = Fact {
-    alternatives: |cluster, _| [false, true].map(|streams| with_doubtful_standbys(cluster, streams)).into(),
-    ..Fact::new(
-        STREAMING_ID,
-        |name| words!("whether {name} is streaming", name),
-        |name| words!("{name} may not stream from the primary, given its state, timeline or tags.", name),
-    )
-};
+pub(super) const STREAMING: Fact =
+    Fact::named(STREAMING_ID, |name| words!("whether {name} is streaming", name))
+        .assuming(|name| words!("{name} might not be streaming, given its state, timeline or tags.", name))
+        .otherwise(|cluster, _| [false, true].map(|streams| with_doubtful_standbys(cluster, streams)).into());
 
-pub(super) const STORE_HOSTS: Fact = Fact {
-    command: STORE,
-    is_open: |cluster, _| !unplaced(cluster).is_empty(),
-    scope: Scope::When(may_lose_store),
-    ..Fact::new(
-        "store-hosts",
-        |_| words!("the store's hosts"),
-        |_| words!("Store members without a `host` are assumed to share no machine with a database."),
-    )
-};
+pub(super) const STORE_HOSTS: Fact = Fact::named("store-hosts", |_| words!("the store's hosts"))
+    .assuming(|_| words!("Store members without a `host` are assumed to share no machine with a database."))
+    .settled_by(STORE)
+    .open_while(|cluster, _| !unplaced(cluster).is_empty())
+    .affecting(Scope::When(may_lose_store));
 
-pub(super) const STORE_MEMBERS: Fact = Fact {
-    command: STORE,
-    alternatives: with_larger_store,
-    ..Fact::new(
-        "store-members",
-        |_| words!("the store's members"),
-        |_| words!("The store addresses in `patroni.yml` are assumed to be exactly its voters."),
-    )
-};
+pub(super) const STORE_MEMBERS: Fact = Fact::named("store-members", |_| words!("the store's members"))
+    .assuming(|_| words!("The store addresses in `patroni.yml` are assumed to be exactly its voters."))
+    .settled_by(STORE)
+    .otherwise(with_larger_store);
 
-pub(super) const STORE_VOTERS: Fact = Fact {
-    command: STORE,
-    scope: Scope::Everything,
-    ..Fact::new(
-        "store-voters",
-        |_| words!("the store's voters"),
-        |_| words!("The listed etcd members are assumed to be the voters of this cluster's store."),
-    )
-};
+pub(super) const STORE_VOTERS: Fact = Fact::named("store-voters", |_| words!("the store's voters"))
+    .assuming(|_| words!("The listed etcd members are assumed to be the voters of this cluster's store."))
+    .settled_by(STORE)
+    .affecting(Scope::Everything);
 
-pub(super) const SERVER_HOST: Fact = Fact {
-    is_open: |cluster, name| {
+pub(super) const SERVER_HOST: Fact = Fact::named("server-host", |name| words!("the host of {name}", name))
+    .assuming(|name| words!("{name} is assumed to have its own machine. Otherwise, set its `host`.", name))
+    .open_while(|cluster, name| {
         servers_named(cluster, name).iter().any(|node| cluster.nodes[*node].host.is_empty())
-    },
-    alternatives: with_shared_host,
-    ..Fact::new(
-        "server-host",
-        |name| words!("the host of {name}", name),
-        |name| words!("{name} is assumed to have its own machine. Otherwise, set its `host`.", name),
-    )
-};
+    })
+    .otherwise(with_shared_host);
 
-pub(super) const SEPARATE_HOSTS: Fact = Fact::new(
-    "separate-hosts",
-    |_| words!("shared hosts"),
-    |_| words!("Different addresses are assumed to belong to different machines."),
-);
+pub(super) const SEPARATE_HOSTS: Fact = Fact::named("separate-hosts", |_| words!("shared hosts"))
+    .assuming(|_| words!("Different addresses are assumed to belong to different machines."));
 
 fn servers(cluster: &Cluster) -> Vec<usize> {
     (0..cluster.nodes.len()).filter(|node| !cluster.nodes[*node].arbiter).collect()
@@ -152,11 +102,7 @@ fn servers(cluster: &Cluster) -> Vec<usize> {
 
 /// The server with this name. If it has been renamed, it could be any server.
 fn servers_named(cluster: &Cluster, name: &str) -> Vec<usize> {
-    cluster
-        .nodes
-        .iter()
-        .position(|node| node.name == name)
-        .map_or_else(|| servers(cluster), |node| vec![node])
+    cluster.index_of(name).map_or_else(|| servers(cluster), |node| vec![node])
 }
 
 /// One server for each database host that has no known store member.
@@ -169,15 +115,14 @@ fn hosts_without_store(cluster: &Cluster) -> Vec<usize> {
 
 /// The store members that have no `host`.
 fn unplaced(cluster: &Cluster) -> NodeSet {
-    super::standbys::select(&cluster.nodes, &|node| node.arbiter && node.host.is_empty())
+    select(&cluster.nodes, |node| node.arbiter && node.host.is_empty())
 }
 
 /// Whether the primary could lose the store if its unplaced members were on the database hosts. A store whose members
 /// are unknown may have only one.
 fn may_lose_store(cluster: &Cluster, steps: &[Step]) -> bool {
     // The host of a stopped database can still run a store member.
-    let mut running = cluster.clone();
-    running.nodes.iter_mut().for_each(|node| node.started |= !node.arbiter);
+    let running = cluster.with_nodes(&servers(cluster), |node| node.started = true);
     let [Ok(rule), Ok(machines)] = [cluster, &running].map(|own| Failover::new(own, Patroni::new)) else {
         return true;
     };
@@ -199,12 +144,8 @@ fn with_other_values(cluster: &Cluster, name: &str) -> Vec<Cluster> {
         StandbyNames::OPTION => vec!["".into(), format!("{standbys} (*)").into()],
         _ => vec![false.into(), true.into()],
     };
-    let current = cluster.options.get(name).unwrap_or(&values[0]);
-    values
-        .iter()
-        .filter(|value| *value != current)
-        .map(|value| cluster.with_option(name, value.clone()))
-        .collect()
+    let current = cluster.options.get(name).unwrap_or(&values[0]).clone();
+    values.into_iter().filter(|own| *own != current).map(|own| cluster.with_option(name, own)).collect()
 }
 
 /// The cluster if all or none of the doubtful standbys are streaming, because one cause often affects several.
@@ -242,12 +183,8 @@ fn with_larger_store(cluster: &Cluster, _: &str) -> Vec<Cluster> {
 }
 
 fn with_shared_host(cluster: &Cluster, name: &str) -> Vec<Cluster> {
-    let beside = |server: usize| {
-        let mut other = cluster.clone();
-        for node in servers_named(cluster, name).into_iter().flat_map(|node| cluster.on_machine_of(node)) {
-            other.nodes[node].host = cluster.nodes[server].machine().into();
-        }
-        other
-    };
-    servers(cluster).into_iter().filter(|server| cluster.nodes[*server].name != name).map(beside).collect()
+    let named = servers_named(cluster, name);
+    let moved: Vec<_> = named.into_iter().flat_map(|node| cluster.on_machine_of(node)).collect();
+    let others = cluster.nodes.iter().filter(|node| !node.arbiter && node.name != name);
+    others.map(|other| cluster.with_nodes(&moved, |node| node.host = other.machine().into())).collect()
 }

@@ -11,12 +11,10 @@ mod standbys;
 
 use super::Descriptor;
 use super::failover::Failover;
-use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::model::{Attribute, OptionKind};
 use crate::survive::simulation::Model;
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -48,7 +46,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         nodes_max: 16,
         health: "patronictl list",
         guide: "https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-failover",
-        ..Profile::new("postgresql-patroni", "Patroni", Design::Failover, new_rule)
+        ..Profile::new("postgresql-patroni", "Patroni", Design::Failover, |cluster| {
+            Ok(Box::new(Failover::new(cluster, rule::Patroni::new)?))
+        })
     },
     formats: &[Format {
         is_part: import::is_part,
@@ -76,7 +76,3 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     model: Model { cast: run::cast, ..Model::new(run::of) },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Failover::new(cluster, rule::Patroni::new)?))
-}

@@ -4,7 +4,7 @@
 //! synchronous modes, only a standby with every acknowledged commit can win.
 
 use super::clauses;
-use super::standbys::{Selection, StandbyNames, select};
+use super::standbys::{Selection, StandbyNames};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::durability::Remedy;
@@ -12,7 +12,7 @@ use crate::survive::model::finding::{Clause, Tally, Verdict};
 use crate::survive::model::options::Options;
 use crate::survive::model::{Cluster, Member, phrases};
 use crate::survive::systems::failover::{
-    Controller, Net, State, first, no_successor, primary_stays, tally, undetermined,
+    Controller, Net, State, first, no_successor, primary_stays, select, tally, undetermined,
 };
 use serde_json::Value;
 
@@ -51,9 +51,9 @@ impl Patroni {
             })
         })?;
         let max_lag_bytes = options.number("maximum_lag_on_failover", 1 << 20, 0, u32::MAX)?;
-        let first_primary = select(nodes, &|node| node.started && !node.arbiter).iter().next();
+        let first_primary = select(nodes, |node| node.started && !node.arbiter).iter().next();
         let sync =
-            select(nodes, &|node| node.sync && !node.arbiter).minus(first_primary.into_iter().collect());
+            select(nodes, |node| node.sync && !node.arbiter).minus(first_primary.into_iter().collect());
         let default_count = if mode == "on" { sync.len().max(1) as u32 } else { 1 };
         let is_beside_stopped = |node: &Member| {
             node.started
@@ -72,10 +72,10 @@ impl Patroni {
             ttl_s: options.number("ttl", 30, 1, u32::MAX)?,
             first_primary,
             sync,
-            nosync: select(nodes, &|node| node.nosync),
-            nofailover: select(nodes, &|node| node.priority == 0.0),
-            lagging: select(nodes, &|node| node.lag > max_lag_bytes.into()),
-            beside_stopped: select(nodes, &is_beside_stopped),
+            nosync: select(nodes, |node| node.nosync),
+            nofailover: select(nodes, |node| node.priority == 0.0),
+            lagging: select(nodes, |node| node.lag > max_lag_bytes.into()),
+            beside_stopped: select(nodes, is_beside_stopped),
         })
     }
 
@@ -225,12 +225,8 @@ impl Patroni {
         } else if able.and(before.in_sync).is_empty() && copies.is_met() {
             state = state.with(Verdict::Undetermined, copies, clauses::stale);
         }
-        State {
-            in_sync,
-            registered: net.registered,
-            lost_with: self.lost_with(net, before, sync, new),
-            ..state
-        }
+        let lost_with = self.lost_with(net, before, sync, new);
+        State { in_sync, registered: net.registered, lost_with, ..state }
     }
 }
 

@@ -1,7 +1,8 @@
 //! The standbys that acknowledge a commit.
 
-use crate::model::{NodeId, NodeSet};
+use crate::model::NodeSet;
 use crate::survive::model::Member;
+use crate::survive::systems::failover::select;
 
 /// A set of standbys that may be only partly known.
 #[derive(Clone, Copy)]
@@ -88,15 +89,10 @@ impl StandbyNames {
     /// The matching nodes, in order of preference. A name that matches no node is a standby that is not connected.
     pub fn tiers(&self, nodes: &[Member]) -> Vec<NodeSet> {
         let matching = |names: &[String]| {
-            select(nodes, &|node| {
+            select(nodes, |node| {
                 names.iter().any(|name| name == "*" || name.eq_ignore_ascii_case(&node.name))
             })
         };
         self.names.chunks(if self.is_any { usize::MAX } else { 1 }).map(matching).collect()
     }
-}
-
-/// The nodes that pass a test.
-pub(super) fn select(nodes: &[Member], test: &dyn Fn(&Member) -> bool) -> NodeSet {
-    NodeId::all(nodes.len()).filter(|id| test(&nodes[id.index()])).collect()
 }

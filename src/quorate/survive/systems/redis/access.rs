@@ -1,10 +1,10 @@
 //! Finds settings that may keep the processes of a cluster from connecting to each other.
 
-use super::entries::is_among;
 use super::facts::ACCESS;
 use super::files::{File, Role};
 use super::layout::Address;
 use crate::survive::input::Report;
+use crate::survive::input::settings::is_among;
 
 /// ACL rules that deny a command which a sentinel needs.
 const DENIALS: &str = "nocommands -@all -@admin -@dangerous -@slow -@pubsub -@transaction -slaveof -replicaof \

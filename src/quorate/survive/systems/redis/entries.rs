@@ -1,5 +1,6 @@
 //! Splits configuration files and `redis-cli` output into keys and values.
 
+use crate::survive::input::settings::is_among;
 use crate::survive::input::source::{Line, lines};
 
 /// The fields of `SENTINEL masters`, `replicas` and `sentinels`.
@@ -19,11 +20,6 @@ pub(super) const COMMON_DIRECTIVES: &str = "bind bind-source-addr port dir daemo
     latency-* slowlog-* always-show-logo set-proc-title proc-title-template locale-collate oom-score-* \
     disable-thp io-threads* lua-time-limit busy-reply-threshold notify-keyspace-events client-* hz dynamic-hz \
     jemalloc-bg-thread ignore-warnings crash-* proto-max-bulk-len enable-* loadmodule include rename-command";
-
-/// Whether a list contains a key. A trailing `*` matches any suffix.
-pub(super) fn is_among(key: &str, list: &str) -> bool {
-    list.split(' ').any(|own| own.strip_suffix('*').map_or(own == key, |start| key.starts_with(start)))
-}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {

@@ -1,8 +1,9 @@
 //! Finds out which process each configuration file belongs to, even if the files were concatenated.
 
-use super::entries::{COMMON_DIRECTIVES, Entry, Kind, SERVER_DIRECTIVES, is_among};
+use super::entries::{COMMON_DIRECTIVES, Entry, Kind, SERVER_DIRECTIVES};
 use super::layout::Address;
 use crate::survive::input::Report;
+use crate::survive::input::settings::is_among;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
@@ -73,9 +74,7 @@ impl<'a> File<'a> {
 pub(super) fn files<'a>(entries: &[&'a Entry<'a>], report: &Report) -> Vec<File<'a>> {
     let mut all = Vec::new();
     let is_joined = |a: &&Entry<'_>, b: &&Entry<'_>| {
-        a.kind == b.kind
-            && !b.lines[0].is_prompt()
-            && report.file_of(a.lines[0]) == report.file_of(b.lines[0])
+        a.kind == b.kind && !b.lines[0].is_prompt() && !report.separates(a.lines[0], b.lines[0])
     };
     for part in entries.chunk_by(is_joined).filter(|part| part[0].kind == Kind::Words) {
         let (mut found, mut file) = (Vec::new(), File::default());

@@ -4,13 +4,14 @@
 
 mod replies;
 
-use super::entries::{COMMON_DIRECTIVES, Entry, Kind, SERVER_DIRECTIVES, entries, is_among};
+use super::access;
+use super::entries::{COMMON_DIRECTIVES, Entry, Kind, SERVER_DIRECTIVES, entries};
 use super::facts::{self, MIN_REPLICAS};
 use super::files::{File, files};
 use super::layout::{Address, LISTED_MAX, Layout};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
-use crate::survive::input::settings::{refuse, switch};
+use crate::survive::input::settings::{is_among, refuse, switch};
 use crate::survive::input::source::{Line, lines, whole};
 use crate::survive::input::unread::is_prose;
 use crate::survive::model::Cluster;
@@ -106,16 +107,12 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let (mut rest, mut others) = (&all[..], Vec::new());
     while let [entry, after @ ..] = rest {
         let length = record_length(rest);
-        let is_used = if length > 1 {
-            reader.record(&rest[..length])?
-        } else {
-            others.push(entry);
-            if entry.kind == Kind::Info {
-                reader.info(entry, after.first())?
-            } else {
-                reader.directive(entry)?
-            }
+        let is_used = match entry.kind {
+            _ if length > 1 => reader.record(&rest[..length])?,
+            Kind::Info => reader.info(entry, after.first())?,
+            Kind::Words | Kind::Reply => reader.directive(entry)?,
         };
+        others.extend((length == 1).then_some(entry));
         for line in rest[..length].iter().flat_map(|own| own.lines).filter(|_| is_used) {
             reader.report.account(line);
         }
@@ -126,12 +123,6 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         .filter(|line| line.text.starts_with("# shutdown-"))
         .for_each(|line| reader.report.account(line));
     let files = files(&others, reader.report);
-    super::access::check(
-        &files,
-        reader.group.unwrap_or_default(),
-        reader.layout.primaries.first(),
-        reader.report,
-    );
     reader.finish(&all, &files)
 }
 
@@ -237,6 +228,7 @@ impl<'a> Reader<'a> {
     }
 
     fn finish(mut self, all: &[Entry<'_>], files: &[File<'_>]) -> Result<Cluster, Refusal> {
+        access::check(files, self.group.unwrap_or_default(), self.layout.primaries.first(), self.report);
         let last = |key: &str| all.iter().rfind(|entry| entry.key == key);
         // `INFO replication` has this field exactly if the server requires replicas.
         if last("min_replicas_good_replicas").is_some()

@@ -33,6 +33,8 @@ pub(super) struct Process {
     pub id: Option<String>,
     pub priority: Option<u32>,
     pub is_down: bool,
+    /// Whether it lags or is silent, but no sentinel has flagged it yet.
+    pub is_stale: bool,
     /// Whether it counts as down only because its link to the primary is broken.
     pub is_disconnected: bool,
     /// Whether the primary's `INFO` lists it.
@@ -204,7 +206,8 @@ impl Layout {
         for (index, own) in all.iter().enumerate() {
             let (arbiter, priority) =
                 (index >= servers, own.priority.map_or(1.0, |own| preference(own, replicas)));
-            cluster.nodes.push(Member { arbiter, priority, started: !own.is_down, ..Member::new("") });
+            let (started, down) = (!own.is_down && !own.is_stale, !own.is_down && own.is_stale);
+            cluster.nodes.push(Member { arbiter, priority, started, down, ..Member::new("") });
         }
         let unplaced = place(&mut cluster, &all, servers, report);
         let mut addresses: Vec<_> = all.iter().map(|own| own.address.as_ref()).collect();
@@ -228,13 +231,9 @@ impl Layout {
 
 /// Converts a `replica-priority`, where the lowest wins, to a node priority, where the highest wins. The default is 1.
 fn preference(priority: u32, replicas: &[Process]) -> f64 {
-    let mut between = BTreeSet::new();
-    for own in replicas.iter().filter_map(|own| own.priority).chain([DEFAULT_PRIORITY]) {
-        if (priority.min(DEFAULT_PRIORITY)..=priority.max(DEFAULT_PRIORITY)).contains(&own) {
-            between.insert(own as usize);
-        }
-    }
-    let rank = f64::from(between.len() as u32);
+    let between = priority.min(DEFAULT_PRIORITY)..=priority.max(DEFAULT_PRIORITY);
+    let all = replicas.iter().filter_map(|own| own.priority).chain([DEFAULT_PRIORITY]);
+    let rank = all.filter(|own| between.contains(own)).collect::<BTreeSet<_>>().len() as f64;
     match priority {
         0 => 0.0,
         1..=DEFAULT_PRIORITY => rank,

@@ -15,12 +15,10 @@ mod tests;
 
 use super::Descriptor;
 use super::failover::Failover;
-use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::model::{Attribute, OptionKind};
 use crate::survive::simulation::Model;
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -43,7 +41,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ],
         health: facts::STATUS,
         guide: "https://redis.io/topics/sentinel",
-        ..Profile::new("redis-sentinel", "Redis", Design::Failover, new_rule)
+        ..Profile::new("redis-sentinel", "Redis", Design::Failover, |cluster| {
+            Ok(Box::new(Failover::new(cluster, rule::Redis::new)?))
+        })
     },
     formats: &[Format {
         is_part: import::is_part,
@@ -67,7 +67,3 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ..Model::new(run::of)
     },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Failover::new(cluster, rule::Redis::new)?))
-}

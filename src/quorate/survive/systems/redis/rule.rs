@@ -114,16 +114,13 @@ impl Controller for Redis {
     fn settle(&self, net: &Net, before: &State) -> State {
         let (old, successors) = (before.primary, self.successors(net, before.primary));
         let Some(new) = net.choose(successors) else {
+            if net.up.contains(old) {
+                let state = before.stays(self.copies(net, old), primary_stays);
+                return State { in_sync: net.replicas(old), ..state };
+            }
             let most = net.arbiters.iter().map(|own| net.reach(own).and(net.arbiters).len()).max();
             let votes = tally(most.unwrap_or(0), net.arbiters.len(), self.votes_needed());
-            return match net.up.contains(old) {
-                true => {
-                    State { in_sync: net.replicas(old), ..before.stays(self.copies(net, old), primary_stays) }
-                }
-                false => {
-                    before.with(Verdict::Stops, votes, if votes.is_met() { no_successor } else { too_few })
-                }
-            };
+            return before.with(Verdict::Stops, votes, if votes.is_met() { no_successor } else { too_few });
         };
         let (copies, challengers) = (self.copies_after(net, new), self.challengers(net, old));
         let is_alike = |other| self.copies_after(net, other).is_met() == copies.is_met();

@@ -3,7 +3,7 @@
 use super::yaml::{self, Block};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
-use crate::survive::input::settings::refuse;
+use crate::survive::input::settings::{is_among, refuse};
 use crate::survive::input::source::{Line, is_filter, lines};
 
 /// The top-level keys of `patroni.yml`, apart from `postgresql`.
@@ -21,10 +21,6 @@ const DYNAMIC: &str = "postgresql pause failsafe_mode synchronous_mode synchrono
 /// Keys that are at the top level only if the indentation has been lost.
 const NESTED: &str =
     "dcs parameters connect_address nofailover nosync synchronous_commit synchronous_standby_names";
-
-fn is_in(list: &str, key: &str) -> bool {
-    list.split(' ').any(|own| own == key)
-}
 
 pub(super) struct Setting<'a> {
     pub line: Line<'a>,
@@ -75,25 +71,26 @@ pub(super) struct Files<'a> {
     pub dynamic: Option<File<'a>>,
     /// Each `patroni.yml`.
     pub local: Vec<File<'a>>,
-    is_complete: bool,
+    /// Whether the whole dynamic configuration was pasted, so that an absent setting has its default.
+    pub is_complete: bool,
 }
 
 fn is_local(block: &Block<'_>) -> bool {
     let mut keys = block.entries.iter().filter_map(|entry| entry.path.get(1));
-    is_in(LOCAL, block.key) || block.key == "postgresql" && keys.any(|key| is_in(LOCAL_POSTGRESQL, key))
+    is_among(block.key, LOCAL) || block.key == "postgresql" && keys.any(|key| is_among(key, LOCAL_POSTGRESQL))
 }
 
 /// Whether a text contains a `patroni.yml`.
 pub(super) fn has_local(text: &str) -> bool {
     let is_sign =
-        |block: &&Block<'_>| is_in("scope restapi bootstrap postgresql", block.key) && is_local(block);
+        |block: &&Block<'_>| is_among(block.key, "scope restapi bootstrap postgresql") && is_local(block);
     (text.contains("restapi:") || text.contains("scope:"))
         && yaml::blocks(text).iter().filter(is_sign).count() > 1
 }
 
 pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Files<'a>, Refusal> {
     let (mut blocks, mut files) = (yaml::blocks(text), Files::default());
-    if let Some(block) = blocks.iter().find(|block| is_in(NESTED, block.key)) {
+    if let Some(block) = blocks.iter().find(|block| is_among(block.key, NESTED)) {
         report.flag(block.lines[0]);
         report.notes.push(words!(
             "Line {line}: this key belongs below another key. Paste the YAML with its original indentation.",
@@ -106,7 +103,7 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<Files<'a>, 
     lines(text)
         .filter(|line| line.text.starts_with('#') && !is_command(line.text))
         .for_each(|line| report.account(line));
-    blocks.retain(|block| [LOCAL, TIMEOUTS, DYNAMIC].iter().any(|list| is_in(list, block.key)));
+    blocks.retain(|block| [LOCAL, TIMEOUTS, DYNAMIC].iter().any(|list| is_among(block.key, list)));
     blocks.iter().flat_map(|block| &block.lines).for_each(|line| report.account(*line));
     let prompts: Vec<_> = lines(text)
         .filter(|line| {
@@ -139,11 +136,6 @@ fn is_whole_output(command: &str, keys: &[&str]) -> bool {
 }
 
 impl<'a> Files<'a> {
-    /// Whether the whole dynamic configuration was pasted, so that an absent setting has its default.
-    pub fn is_complete(&self) -> bool {
-        self.is_complete
-    }
-
     fn dynamic_keys(&self) -> &[&'a str] {
         self.dynamic.as_ref().map_or(&[], |file| &file.keys)
     }
@@ -156,7 +148,7 @@ impl<'a> Files<'a> {
             let is_inside =
                 index > 0 && runs.get(index + 1).is_some_and(|next| !local.keys.contains(&next[0].key));
             let is_dynamic =
-                runs.len() == 1 || !is_inside && run.iter().any(|block| is_in(TIMEOUTS, block.key));
+                runs.len() == 1 || !is_inside && run.iter().any(|block| is_among(block.key, TIMEOUTS));
             for block in *run {
                 let line = block.lines[0].number;
                 if is_local(block) || !is_dynamic && block.key == "postgresql" {

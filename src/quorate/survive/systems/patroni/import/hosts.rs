@@ -4,7 +4,7 @@ use super::files::{File, Files};
 use super::list::Row;
 use crate::scenario::Refusal;
 use crate::survive::input::hosts::{host, kind};
-use crate::survive::input::settings::switch;
+use crate::survive::input::settings::{is_among, switch};
 use crate::survive::input::{Report, hosts, names};
 use crate::survive::model::Member;
 use crate::survive::model::facts::UNUSED;
@@ -13,19 +13,8 @@ use crate::survive::systems::failover::CONTROLLER_SITES;
 use crate::survive::systems::patroni::facts;
 
 /// The settings that contain addresses of the store.
-const ENDPOINTS: [&str; 11] = [
-    "etcd.host",
-    "etcd.hosts",
-    "etcd.url",
-    "etcd3.host",
-    "etcd3.hosts",
-    "etcd3.url",
-    "zookeeper.hosts",
-    "raft.self_addr",
-    "raft.partner_addrs",
-    "consul.host",
-    "consul.url",
-];
+const ENDPOINTS: &str = "etcd.host etcd.hosts etcd.url etcd3.host etcd3.hosts etcd3.url zookeeper.hosts \
+    raft.self_addr raft.partner_addrs consul.host consul.url";
 
 /// What is known about the machine of a node.
 struct Machine {
@@ -45,10 +34,8 @@ impl Machine {
     }
 
     fn is_same(&self, other: &Self) -> bool {
-        self.hosts
-            .iter()
-            .chain([&self.name])
-            .any(|a| other.hosts.iter().chain([&other.name]).any(|b| hosts::is_same(a, b)))
+        let [mut own, others] = [self, other].map(|machine| machine.hosts.iter().chain([&machine.name]));
+        own.any(|a| others.clone().any(|b| hosts::is_same(a, b)))
     }
 
     fn is_comparable(&self, other: &Self) -> bool {
@@ -58,8 +45,7 @@ impl Machine {
 
 /// The distinct store addresses in the files. Stops counting far above the size of any real store.
 fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
-    let settings =
-        files.iter().flat_map(|file| &file.settings).filter(|own| ENDPOINTS.contains(&own.path.as_str()));
+    let settings = files.iter().flat_map(|file| &file.settings).filter(|own| is_among(&own.path, ENDPOINTS));
     let mut all = Vec::new();
     for item in settings.flat_map(|own| own.value.split([',', ' ', '\t', '"', '\''])) {
         let item = if item.contains("]:") { item } else { item.trim_matches(['[', ']']) };

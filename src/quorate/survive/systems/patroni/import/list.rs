@@ -85,16 +85,11 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<(Option<Lis
         let above = all[index.saturating_sub(1)].text.split_once("luster: ");
         let title = above.and_then(|(_, rest)| rest.split_whitespace().next()).unwrap_or_default();
         let (mut list, tail) = (List { start, title, rows: Vec::new(), is_paused: None }, &all[index..]);
-        let is_json = start.text.starts_with("[{") || start.text == "[";
+        let has_member = |count| tail.iter().take(count).any(|line| line.text.contains("\"Member\":"));
         let words = single_spaced(start.text);
         let used = if is_header(start.text) {
             list.read_table(tail)?
-        } else if is_json
-            && tail
-                .iter()
-                .take(if start.text == "[" { 6 } else { 1 })
-                .any(|line| line.text.contains("\"Member\":"))
-        {
+        } else if start.text.starts_with("[{") && has_member(1) || start.text == "[" && has_member(6) {
             list.read_json(tail)?
         } else if words.starts_with("- Cluster: ") {
             list.read_yaml(tail, &rest)

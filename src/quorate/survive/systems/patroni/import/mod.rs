@@ -10,13 +10,13 @@ mod yaml;
 
 use super::facts;
 use super::rule::Patroni;
-use super::standbys::select;
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
 use crate::survive::input::settings::refuse;
 use crate::survive::input::source::{refuse_line, whole};
 use crate::survive::model::{Cluster, Member, System};
+use crate::survive::systems::failover::select;
 use files::Files;
 use list::{List, Row};
 use serde_json::Value;
@@ -44,6 +44,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     add_files(&mut rows, &files, report)?;
     let mut nodes: Vec<Member> = rows.iter().map(server).collect();
     report.name_nodes(&mut nodes, "pg");
+    report.original_names(&nodes, rows.iter().map(Row::name));
     let mut shown = if is_listed { shown_by_roles(&rows, &nodes) } else { Vec::new() };
     shown.extend(is_paused.map(|is_paused| ("pause", is_paused.into())));
     hosts::place(&mut nodes, &rows, &files, &rest, report)?;
@@ -140,9 +141,7 @@ fn add_files<'a>(rows: &mut Vec<Row<'a>>, files: &Files<'a>, report: &mut Report
 
 /// Whether a tag is set. As in Patroni, any non-empty string is true, even a quoted "false".
 fn is_set(value: &str) -> bool {
-    !["false", "no", "off", "0", "null", "none", "", "''", "\"\""]
-        .iter()
-        .any(|own| value.eq_ignore_ascii_case(own))
+    !["false", "no", "off", "0", "null", "none", "", "''", "\"\""].contains(&value.to_lowercase().as_str())
 }
 
 fn server(row: &Row<'_>) -> Member {
@@ -181,10 +180,10 @@ fn assume_about_standbys(
     report: &mut Report,
 ) -> Result<(), Refusal> {
     let (rule, leader) = (Patroni::new(cluster)?, NodeId::at(0));
-    let running = select(&cluster.nodes, &|node| node.started && !node.arbiter).minus(NodeSet::only(leader));
+    let running = select(&cluster.nodes, |node| node.started && !node.arbiter).minus(NodeSet::only(leader));
     let expected =
         if rule.mode == "off" { NodeSet::EMPTY } else { rule.synchronous(leader, running).possible };
-    if expected != select(&cluster.nodes, &|node| node.sync) {
+    if expected != select(&cluster.nodes, |node| node.sync) {
         report.assume(&facts::SYNC_STANDBYS, "");
     }
     let limit = u64::from(rule.max_lag_bytes);
@@ -200,7 +199,8 @@ fn assume_about_standbys(
         let timelines = [row.get("TL"), rows[0].get("TL")];
         let has_diverged = !timelines.contains(&"") && timelines[0] != timelines[1];
         node.started = row.get("State") == "streaming" || !shows_streaming && !has_diverged;
-        if !node.started
+        node.down = !node.started;
+        if node.down
             || has_diverged
             || ["nostream", "replicatefrom"].iter().any(|tag| row.tag(tag).is_some_and(is_set))
         {

@@ -81,17 +81,14 @@ pub(super) fn read(
         let path = if is_parameter { format!("postgresql.parameters.{name}") } else { name.to_owned() };
         let dynamic = files.dynamic.as_ref().and_then(|file| file.get(&path));
         let initial = files.local.iter().find_map(|file| file.get(&format!("bootstrap.dcs.{path}")));
-        let common = dynamic.or(initial.filter(|_| !files.is_complete()));
+        let common = dynamic.or(initial.filter(|_| !files.is_complete));
         let local = files.local.iter().find_map(|file| file.get(&path)).filter(|_| is_parameter);
         let setting = local.or(common);
         let differs = |other: Option<&Setting<'_>>| other.map(Setting::text) != setting.map(Setting::text);
+        let mut all_dynamic = files.dynamic.iter().flat_map(|file| &file.settings);
         let is_ambiguous = match local {
             Some(_) => files.local.iter().any(|file| differs(file.get(&path).or(common))),
-            None => files
-                .dynamic
-                .iter()
-                .flat_map(|file| &file.settings)
-                .any(|own| own.path == path && differs(Some(own))),
+            None => all_dynamic.any(|own| own.path == path && differs(Some(own))),
         };
         if let Some(setting) = setting.filter(|_| is_ambiguous) {
             report.notes.push(words!(
@@ -102,7 +99,7 @@ pub(super) fn read(
             report.assume(&UNUSED, name);
         }
         let mut found = setting.map(|own| value(name, own, cluster, rows, report)).transpose()?.flatten();
-        let is_current = files.is_complete() || local.or(dynamic).is_some();
+        let is_current = files.is_complete || local.or(dynamic).is_some();
         match shown(name) {
             Some(shown) if shown == false || shown == "off" || shown == 1 => {
                 found = found.filter(|_| is_current)
@@ -119,21 +116,18 @@ pub(super) fn read(
         cluster.options.extend(found.map(|value| (name.to_owned(), value)));
     }
     for name in unknown.iter().filter(|name| matters(name, cluster, !unknown.contains(&"synchronous_mode"))) {
-        report.assume(
-            if cluster.options.contains_key(*name) { &facts::INITIAL_SETTING } else { &facts::SETTING },
-            name,
-        );
+        let is_initial = cluster.options.contains_key(*name);
+        report.assume(if is_initial { &facts::INITIAL_SETTING } else { &facts::SETTING }, name);
     }
     Ok(())
 }
 
 /// Records the settings that could change a result, but that the rule does not model.
 pub(super) fn assume_unused(files: &Files<'_>, rows: &[Row<'_>], report: &mut Report) {
-    let is_complete = files.is_complete();
     let has_timelines = rows.iter().all(|row| !row.get("TL").is_empty() || !super::server(row).started);
     for setting in files.local.iter().chain(&files.dynamic).flat_map(|file| &file.settings) {
         let path = match setting.path.strip_prefix("bootstrap.dcs.") {
-            Some(_) if is_complete => continue,
+            Some(_) if files.is_complete => continue,
             initial => initial.unwrap_or(&setting.path),
         };
         let (name, is_off) = (path.rsplit('.').next().unwrap_or(path), switch(&setting.value) == Some(false));

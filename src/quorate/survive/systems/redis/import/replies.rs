@@ -1,13 +1,13 @@
 //! Reads the replies to `SENTINEL` and `INFO`.
 
-use super::super::entries::{Entry, Kind, RECORD_FIELDS, is_among};
+use super::super::entries::{Entry, Kind, RECORD_FIELDS};
 use super::super::facts;
 use super::super::layout::{Address, LISTED_MAX};
 use super::super::rule::MAX_LAG_S;
 use super::{Reader, number};
 use crate::scenario::{Refusal, words};
 use crate::survive::input::health::degraded;
-use crate::survive::input::settings::refuse;
+use crate::survive::input::settings::{is_among, refuse};
 use crate::survive::input::source::{Line, refuse_line};
 use crate::survive::model::Cluster;
 
@@ -83,11 +83,13 @@ impl<'a> Reader<'a> {
         let (address, flags) = (Address::new(need("ip")?, need("port")?), need("flags")?);
         let has = |list| flags.split(',').any(|flag| is_among(flag, list));
         let silence_ms = get("last-ok-ping-reply").and_then(|text| text.parse().ok());
-        let is_down = has("s_down o_down disconnected") || silence_ms > Some(SILENCE_MS_MAX);
+        let is_down = has("s_down o_down disconnected");
+        let is_silent = silence_ms > Some(SILENCE_MS_MAX);
         if has("sentinel") {
             let own = self.layout.sentinels.at(address);
             own.id = get("runid").map(str::to_owned);
             own.is_down |= is_down;
+            own.is_stale |= is_silent;
             own.has_status = true;
         } else if has("slave") {
             if !is_down && get("role-reported") == Some("master") {
@@ -101,6 +103,7 @@ impl<'a> Reader<'a> {
             own.has_status = true;
             own.is_disconnected |= is_disconnected;
             own.is_down |= is_down;
+            own.is_stale |= is_silent;
             self.layout.replicas.report_count(1);
             let primary = get("master-host").zip(get("master-port")).filter(|_| !is_down);
             self.layout.primaries.extend(primary.map(|(host, port)| Address::new(host, port)));
@@ -151,7 +154,8 @@ impl<'a> Reader<'a> {
                 let own = self.layout.replicas.at(Address::new(need("ip")?, need("port")?));
                 let lag_s = entry.part("lag").and_then(|text| text.parse().ok());
                 own.is_connected = true;
-                own.is_disconnected |= need("state")? != "online" || lag_s > Some(MAX_LAG_S);
+                own.is_disconnected |= need("state")? != "online";
+                own.is_stale |= lag_s > Some(MAX_LAG_S);
                 own.is_down |= own.is_disconnected;
             }
             "master_host" => {
@@ -180,6 +184,7 @@ pub(super) fn check_counts(all: &[Entry<'_>], cluster: &Cluster) -> Result<(), R
     let is_unexplained = |entry: &&Entry<'_>| match entry.key.as_str() {
         "min_replicas_good_replicas" => entry.value().parse().is_ok_and(|good: usize| good < replicas),
         "master_link_status" => entry.value() != "up" && stopped == 0,
+        "could" if entry.lines[0].text.contains("not connect") => cluster.nodes.iter().all(|own| own.started),
         _ => usable(entry).is_some_and(|usable| usable < sentinels),
     };
     let Some(entry) = all.iter().find(is_unexplained) else { return Ok(()) };
