@@ -125,10 +125,11 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     let PanelProps { host, version, lang } = panel;
     let (lang, version) = (*lang, *version);
     let seen = host.read(|session| Seen::of(session, lang));
-    // Read only once, when the last goal is reached.
+    // Read only once, when the last goal is reached or a story without goals has ended.
     let next = {
         let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
-        let is_over = seen.goal.as_ref().is_some_and(|trial| trial.is_reached() && trial.is_last);
+        let has_ended = seen.at_end && !seen.has_left_story && lesson.0.goals().next().is_none();
+        let is_over = seen.goal.as_ref().map_or(has_ended, |trial| trial.is_reached() && trial.is_last);
         // An embed may have to fetch the protocol of the next lesson first.
         use_memo(
             (lesson, is_over && !host.is_fetching()),
@@ -350,16 +351,14 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         });
         html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={host.named(&caption.text)}>{ for answers }</div> }
     });
+    let open = |next: &Scenario| {
+        let title = in_a_minute(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
+        (say(words::GOAL_NEXT, lang, &[("title", &title)]), act(Action::Open(Box::new(next.clone()), None)))
+    };
     let button = match (seen.goal.as_ref(), question) {
         (_, Some(_)) => None,
         (Some(trial), None) if trial.is_reached() && trial.is_last && !seen.playing => Some(match next {
-            Some(next) => {
-                let title = in_a_minute(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
-                (
-                    say(words::GOAL_NEXT, lang, &[("title", &title)]),
-                    act(Action::Open(Box::new(next.clone()), None)),
-                )
-            }
+            Some(next) => open(next),
             None => {
                 let (text, shown) = match host.read(is_handout) && !host.is_embedded() {
                     true => (HAND_IN, Shown::Class(Step::HandIn)),
@@ -407,8 +406,13 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         let class = if seen.playing { "btn next" } else { "go" };
         html! { <button key="main" id="go-on" {class} type="button" {onclick}>{ text }</button> }
     });
-    let on = (seen.left && !is_last).then(|| {
-        html! { <button key="on" class="btn" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
+    let on = if seen.left && !is_last {
+        Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1))))
+    } else {
+        next.filter(|_| seen.goal.is_none()).map(open)
+    };
+    let on = on.map(|(text, onclick)| {
+        html! { <button key="on" class="btn" type="button" {onclick}>{ text }</button> }
     });
     // After reaching a goal, the reader can watch how it happens.
     let replay = seen.goal.as_ref().filter(|trial| trial.is_reached() && !seen.playing).map(|_| {

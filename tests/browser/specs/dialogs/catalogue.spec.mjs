@@ -77,3 +77,13 @@ test("a phone shows the seven logs of Figure 7", async ({ page }) => {
   await page.goto("./#scenario=raft/figure-7&open=watch");
   await expect(page.getByRole("region", { name: "Diagram" }).locator(".sc-log")).toHaveCount(7);
 });
+
+test("a story without goals offers the next story at its end", async ({ visitor }) => {
+  const page = await visitor({ viewport: { width: 390, height: 844 } });
+  await page.goto("./#scenario=version-store/cassandra&t=200&open=watch");
+  const next = page.getByRole("button", { name: /Cassandra: a lightweight transaction/ });
+  await expect(next).toBeInViewport({ ratio: 1 });
+  expect(await overflows(page)).toEqual([]);
+  await next.click();
+  await expect(page.getByRole("heading", { name: /^A seat is “free”/ })).toBeVisible();
+});
