@@ -61,11 +61,8 @@ fn mongodb_status_shows_a_member_down() {
 fn a_stale_consul_voter_is_down() {
     assert_down(CONSUL, "c 3", "(unknown) 3");
     assert_down(CONSUL, "899 1 commit", "1 899 commits");
-    assert_down(
-        &format!("{CONSUL}Node Address Status Type\nc 10.0.0.3:8301 alive server"),
-        "alive",
-        "failed",
-    );
+    let members = "a 10.0.0.1:8301 alive server\nb 10.0.0.2:8301 alive server\nc 10.0.0.3:8301 alive server";
+    assert_down(&format!("{CONSUL}Node Address Status Type\n{members}"), "3:8301 alive", "3:8301 failed");
     assert_eq!(without_b(&CONSUL.replace("leader", "follower"))["writes"], "depends");
 }
 
@@ -188,4 +185,78 @@ fn ports_identify_voters_on_one_machine() {
         let said = answer(text, r#"{"steps": [{"lose": ["h:6"]}]}"#).expect(text);
         assert_eq!(said["have"], 1, "{said}");
     }
+}
+
+#[test]
+fn consul_keeps_a_lagging_voter_and_matches_agents_by_address() {
+    let five = format!("{CONSUL}d 4 d:8300 follower true\ne 5 e:8300 follower true 3 1 899 commits");
+    let said = answer(&five, r#"{"steps": [{"lose": ["a"]}, {"lose": ["b"]}]}"#).expect("an answer");
+    assert_eq!(said["writes"], "no");
+    let text = format!(
+        "{CONSUL}a 10.0.0.1:8301 alive server\nb 10.0.0.2:8301 alive server\nc.dc1 10.0.0.3:8302 alive server"
+    );
+    assert_down(&text, "dc1 10.0.0.3", "dc2 10.9.0.3");
+    assert_eq!(without_b(&format!("{CONSUL}c.dc2 10.9.0.3:8302 failed server"))["writes"], "yes");
+}
+
+#[test]
+fn every_etcd_check_must_show_all_voters_in_one_term_with_a_leader() {
+    let last = "c:2379, 3c, 3.5.1, 20 kB, false, 3, 8";
+    let status =
+        format!("a:2379, 1a, 3.5.1, 20 kB, true, 3, 9\nb:2379, 2b, 3.5.1, 20 kB, false, 3, 9\n{last}");
+    for earlier in [&["127.0.0.1"][..], &["a"], &["a", "b", "c"]] {
+        let health: Vec<_> = earlier.iter().map(|host| format!("{host}:2379 is healthy: ok\n")).collect();
+        let text = format!("{ETCD}{}$ etcdctl endpoint status --cluster\n{status}", health.concat());
+        assert_down(&text, last, "");
+        assert_down(&text, "3, 8", "2, 8");
+        assert_rejected(&text.replace("true", "false"), "already failed");
+    }
+}
+
+#[test]
+fn etcd_addresses_have_no_credentials() {
+    for password in ["1234=x", "1234,x", "1234|x"] {
+        let said = without_b(&ETCD.replace("b:2379", &format!("root:{password}@b:2379"))).to_string();
+        assert!(said.contains("b:2380") && !said.contains("root") && !said.contains("1234"), "{said}");
+    }
+}
+
+#[test]
+fn a_zookeeper_status_must_agree_with_the_configuration() {
+    for (status, good, bad, reason) in [
+        ("zk_quorum_size ?", "3", "5", "other voters"),
+        ("Mode: ?", "follower", "observer", "other voters"),
+        ("zk_peer_state following - ?", "broadcast", "synchronization", "already failed"),
+        ("Zxid: 0x100000002\nZxid: 0x20000000?", "0", "9", "already failed"),
+    ] {
+        let text = format!("{ZOO}{status}");
+        assert_eq!(without_b(&text.replace('?', good))["writes"], "yes", "{text}");
+        assert_rejected(&text.replace('?', bad), reason);
+    }
+}
+
+#[test]
+fn mongodb_projections_and_hello_replies_are_read() {
+    let states = json!(
+        [("a", "PRIMARY"), ("b", "SECONDARY"), ("c", "ARBITER")]
+            .map(|(name, state)| json!({"name": name, "state": state}))
+    );
+    assert_down(&format!("{MONGO}{states}"), "ARBITER", "(not reachable/healthy)");
+    let hello = |me| format!("{{setName: 'rs', primary: '{me}', me: '{me}', ok: 1}}\n");
+    assert_eq!(without_b(&format!("{MONGO}{}{states}", hello("a")))["writes"], "yes");
+    assert_rejected(&format!("{MONGO}{}{}", hello("a"), hello("b")), "a second leader");
+}
+
+#[test]
+fn a_validator_that_is_down_lowers_the_power_that_halts_a_chain() {
+    let nodes = ["a", "b", "c", "d"].map(|name| json!({"name": name, "down": name == "d"}));
+    let said = without_b(&json!({"system": "cometbft", "nodes": nodes}).to_string());
+    assert!(said["notes"].to_string().contains("voting power of 1 can halt"), "{said}");
+}
+
+#[test]
+fn kafka_controllers_keep_their_ports() {
+    let text = "Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\ncontroller.quorum.voters=7@h:9093";
+    assert!(answer(text, r#"{"steps": [{"lose": ["h:9093"]}]}"#).is_ok());
+    assert!(answer(text, r#"{"steps": [{"lose": ["h:9094"]}]}"#).is_err());
 }

@@ -210,49 +210,40 @@ impl Finding {
             None => words!("The remaining cluster"),
         };
         let clause = (self.clause)(who, self.tally);
-        match self.verdict {
+        let text = match self.verdict {
             Verdict::Undetermined | Verdict::BothSides | Verdict::OneSide if cluster.system.fails_over() => {
-                words!("{clause}.", clause)
+                text!("{clause}.")
             }
             Verdict::Stops
             | Verdict::Halts
             | Verdict::Blocks
             | Verdict::StandbyDepends
             | Verdict::FailsOver
-            | Verdict::Writes => words!("{clause}.", clause),
+            | Verdict::Writes => text!("{clause}."),
             Verdict::ElectsOnly => {
-                words!("{clause}. Writes with w: 1 still succeed, but may be rolled back.", clause)
+                text!("{clause}. Writes with w: 1 still succeed, but may be rolled back.")
             }
-            Verdict::Undetermined => words!(
-                "{clause}. However, its nodes cannot all reach each other, and the quorum rule does not determine which of them remain members.",
-                clause
+            Verdict::Undetermined => text!(
+                "{clause}. However, its nodes cannot all reach each other, and the quorum rule does not determine which of them remain members."
             ),
-            Verdict::ElectionDepends => words!(
-                "{clause}. A leader in {sites} would have a quorum, but might not be elected.",
-                clause,
-                sites
-            ),
-            Verdict::NoSuccessor => words!(
-                "{clause} to be elected. An existing primary keeps its role, because it hears from a majority through other members.",
-                clause
-            ),
-            Verdict::WritesDepend => {
-                words!(
-                    "{clause}, but it remains the primary. A primary in {sites} could complete majority writes.",
-                    clause,
-                    sites
-                )
+            Verdict::ElectionDepends => {
+                text!("{clause}. A leader in {sites} would have a quorum, but might not be elected.")
             }
-            Verdict::ClientDepends => words!("{clause}. Clients in {sites} are still served.", clause, sites),
+            Verdict::NoSuccessor => text!(
+                "{clause} to be elected. An existing primary keeps its role, because it hears from a majority through other members."
+            ),
+            Verdict::WritesDepend => text!(
+                "{clause}, but it remains the primary. A primary in {sites} could complete majority writes."
+            ),
+            Verdict::ClientDepends => text!("{clause}. Clients in {sites} are still served."),
             Verdict::BothSides => {
-                words!("{clause}, so only fencing prevents both sides from writing.", clause)
+                text!("{clause}, so only fencing prevents both sides from writing.")
             }
-            Verdict::NearLeader => words!(
-                "{clause}. It serves only {sites}, so the leader's location determines which site is unavailable.",
-                clause,
-                sites
+            Verdict::NearLeader => text!(
+                "{clause}. It serves only {sites}, so the leader's location determines which site is unavailable."
             ),
-            Verdict::OneSide => words!("{clause}. Writes are accepted only in {sites}.", clause, sites),
-        }
+            Verdict::OneSide => text!("{clause}. Writes are accepted only in {sites}."),
+        };
+        Words::with(&text, &[("clause", &clause), ("sites", &sites)])
     }
 }

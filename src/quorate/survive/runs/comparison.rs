@@ -1,9 +1,8 @@
 //! What a change of settings has done to acknowledged writes.
 
 use super::FORESEEN_MAX;
-use super::figures::lost_writes;
+use super::figures::{finished, lost_writes};
 use crate::scenario::{Words, words};
-use crate::sim::Progress;
 use crate::survive::model::analysis::Analysis;
 use crate::survive::model::durability::Durability;
 use crate::survive::model::{Answer, Cluster};
@@ -22,10 +21,8 @@ pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2])
     let is_same_scale =
         old.system.descriptor().model.time_scale.is_none_or(|id| old.options.get(id) == new.options.get(id));
     let (was, is) = (how(old, row)?, how(new, row)?);
-    let heading = match count(old, row)
-        .zip(count(new, row))
-        .filter(|(before, now)| is_same_scale && before != now && was != is)
-    {
+    let counts = count(old, row).zip(count(new, row));
+    let heading = match counts.filter(|(before, now)| is_same_scale && before != now && was != is) {
         Some((before, now)) => words!(
             "If you lose {lost}, the number of writes lost in the simulation changes from {before} to {now}.",
             lost = row.lost,
@@ -41,10 +38,8 @@ pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2])
 
 /// The number of acknowledged writes that the run of a row loses.
 fn count(cluster: &Cluster, row: &Row) -> Option<usize> {
-    let mut run =
-        cluster.run(&row.steps, row.leader).ok().filter(|_| cluster.nodes.len() <= FORESEEN_MAX)?.run();
-    while run.advance(u32::MAX) == Progress::Running {}
-    Some(lost_writes(&*run))
+    let run = cluster.run(&row.steps, row.leader).ok().filter(|_| cluster.nodes.len() <= FORESEEN_MAX)?;
+    Some(lost_writes(&*finished(&run)))
 }
 
 /// For how long the case of a row loses writes, or else whether it does.

@@ -27,13 +27,14 @@ impl Cluster {
     /// The faults of some steps. A node that is not running is down from the start. Just before the first step,
     /// nothing that the `holders` send reaches another copy.
     pub(super) fn faults(&self, steps: &[Step], holders: &[usize], cast: &Cast) -> Vec<FaultEntry> {
-        let (mut faults, mut down) =
-            (cast.setup.iter().cloned().map(plain).collect::<Vec<_>>(), NodeSet::EMPTY);
+        let mut faults: Vec<_> =
+            cast.setup.iter().map(|own| FaultEntry::new(own.clone(), Manner::Plain)).collect();
+        let mut down = NodeSet::EMPTY;
         let (at, holding) = (|time: u64| Time(time * self.pace()), cast.ids(holders));
         if self.lags(steps, holders) {
             let to = cast.such(&|node| !self.system.fails_over() || !self.nodes[node].arbiter).minus(holding);
             let (from, until) = (at(SETTLE.0 - LAG.0), Some(at(SETTLE.0 + 2 * NEAR.0)));
-            faults.push(plain(Fault { kind: FaultKind::Cut { from: holding, to }, from, until }));
+            faults.push(plain(FaultKind::Cut { from: holding, to }, from, until));
         }
         let mut crash = |nodes: NodeSet, from, manner, faults: &mut Vec<FaultEntry>| {
             for node in nodes.minus(down).iter() {
@@ -55,12 +56,10 @@ impl Cluster {
             let from = at(number * SETTLE.0 + u64::from(has_crashes) * 2 * NEAR.0);
             for loss in &step.losses {
                 crash(cast.ids(&self.hit(*loss)), at(number * SETTLE.0), manner, &mut faults);
-                faults.extend(
-                    self.cuts(*loss, cast).into_iter().map(|kind| plain(Fault { kind, from, until: None })),
-                );
+                faults.extend(self.cuts(*loss, cast).into_iter().map(|kind| plain(kind, from, None)));
             }
         }
-        faults.extend(self.controller_faults(steps, cast).into_iter().map(plain));
+        faults.extend(self.controller_faults(steps, cast));
         faults
     }
 
@@ -75,11 +74,8 @@ impl Cluster {
                 if cast.controller.is_some() && has_majority {
                     group.insert(NodeId::at(cast.nodes.len()));
                 }
-                Vec::from_iter(
-                    (1..cast.size())
-                        .contains(&group.len())
-                        .then(|| FaultKind::Partition { groups: vec![group] }),
-                )
+                let splits = (1..cast.size()).contains(&group.len());
+                if splits { vec![FaultKind::Partition { groups: vec![group] }] } else { Vec::new() }
             }
             Loss::Link(one, other) => {
                 let at = |site| cast.such(&|node| self.nodes[node].site == Some(site));
@@ -90,7 +86,7 @@ impl Cluster {
     }
 
     /// Cuts a merged controller off from the servers that cannot use it, and crashes it when its quorum is lost.
-    fn controller_faults(&self, steps: &[Step], cast: &Cast) -> Vec<Fault> {
+    fn controller_faults(&self, steps: &[Step], cast: &Cast) -> Vec<FaultEntry> {
         let Some(MergedController { cut_off }) = &cast.controller else { return Vec::new() };
         let (node, mut faults) = (NodeId::at(cast.nodes.len()), Vec::new());
         let at = |count: usize| Time(count as u64 * SETTLE.0 * self.pace());
@@ -98,25 +94,19 @@ impl Cluster {
             // An isolated server is already behind a partition.
             let servers = servers.minus(cast.ids(&Damage::of(&steps[..count]).isolated));
             let (from, until) = (at(count), (count < steps.len()).then(|| at(count + 1)));
-            faults.extend(both_ways(servers, NodeSet::only(node)).into_iter().map(|kind| Fault {
-                kind,
-                from,
-                until,
-            }));
+            let cuts = both_ways(servers, NodeSet::only(node));
+            faults.extend(cuts.into_iter().map(|kind| plain(kind, from, until)));
         }
         if cut_off.len() <= steps.len() {
-            faults.push(Fault {
-                kind: FaultKind::Crash { node, amnesia: false },
-                from: at(cut_off.len()).max(Time(STARTUP.0 * self.pace())),
-                until: None,
-            });
+            let from = at(cut_off.len()).max(Time(STARTUP.0 * self.pace()));
+            faults.push(plain(FaultKind::Crash { node, amnesia: false }, from, None));
         }
         faults
     }
 }
 
-fn plain(fault: Fault) -> FaultEntry {
-    FaultEntry::new(fault, Manner::Plain)
+fn plain(kind: FaultKind, from: Time, until: Option<Time>) -> FaultEntry {
+    FaultEntry::new(Fault { kind, from, until }, Manner::Plain)
 }
 
 fn both_ways(one: NodeSet, other: NodeSet) -> Vec<FaultKind> {

@@ -1,10 +1,17 @@
 //! What the clients of a run notice of its losses.
 
 use crate::model::{Span, Time};
-use crate::scenario::{Words, words};
-use crate::sim::Cluster;
+use crate::scenario::{Scenario, Words, words};
+use crate::sim::{Cluster, Progress};
 use crate::survive::model::phrases;
 use crate::verdict::RunSummary;
+
+/// Plays a scenario to its end.
+pub(super) fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
+    let mut run = scenario.run();
+    while run.advance(u32::MAX) == Progress::Running {}
+    run
+}
 
 /// The writes of a finished run that succeeded: the time of each reply, and how long it took.
 pub(super) fn writes(run: &dyn Cluster) -> Vec<(Time, Span)> {

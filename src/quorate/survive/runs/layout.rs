@@ -1,8 +1,7 @@
 //! Gives a run the names and sites of its cluster, and reads edited sites back.
 
 use super::names;
-use crate::model;
-use crate::model::{NODES_MAX, Site, SpanRange};
+use crate::model::{self, NODES_MAX, Site, SpanRange};
 use crate::scenario::{Scenario, fitted_names};
 use crate::survive::model::profile::Arbiters;
 use crate::survive::model::{Cluster, Latency};
@@ -112,10 +111,8 @@ impl Cluster {
             run.sites.push(Site::new(name.clone(), cast.such(&|node| places[node] == Some(place))));
         }
         for Latency { between, delay } in self.latencies.iter().filter(|_| !self.shows_racks()) {
-            run.latencies.push(model::Latency::new(
-                between.map(|site| boxes[site].clone()),
-                SpanRange::exactly(*delay),
-            ));
+            let between = between.map(|site| boxes[site].clone());
+            run.latencies.push(model::Latency::new(between, SpanRange::exactly(*delay)));
         }
     }
 }

@@ -22,7 +22,7 @@ use crate::scenario::{DURATION_LEAST, Scenario, Words, words};
 use crate::sim::Progress;
 use crate::survive::model::analysis::{Analysis, Assessment};
 use crate::survive::model::{Answer, Cluster, Loss, Step, phrases};
-use crate::survive::simulation::{Cast, LAG, NEAR, SETTLE};
+use crate::survive::simulation::{Cast, LAG, NEAR, SETTLE, reason};
 use crate::survive::table::{Group, Row, first_loss};
 use std::sync::Arc;
 
@@ -39,7 +39,7 @@ impl Cluster {
     /// # Errors
     /// The reason why there is no such run, as a sentence.
     pub fn run(&self, steps: &[Step], leader: Option<usize>) -> Result<Scenario, Words> {
-        self.check().map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
+        self.check().map_err(reason)?;
         if self.nodes.len() > NODES_MAX {
             return Err(words!(
                 "This cluster cannot be simulated, because simulations are limited to {NODES_MAX} nodes.",
@@ -68,12 +68,8 @@ impl Cluster {
         run.order_sites_by_nodes();
         run.seed = models::seed_without_rivals(&run);
         // The reader enforces the limits of a scenario, so that a link to this run can be opened.
-        let run = scenario::from_json(&scenario::to_json(&run)).map_err(|refusal| {
-            words!(
-                "The simulation could not be created. {why}",
-                why = Words::each(|lang| refusal.sentence(lang))
-            )
-        })?;
+        let run = scenario::from_json(&scenario::to_json(&run))
+            .map_err(|refusal| words!("The simulation could not be created. {why}", why = reason(refusal)))?;
         models::contradiction(self, &cast, &run, steps).map_or(Ok(run), Err)
     }
 
@@ -161,11 +157,8 @@ impl Cluster {
         let (verdict, why) = (finding.verdict.words(self.system), finding.why(self, steps));
         let verdict =
             if doubts == 0 { verdict } else { words!("{verdict}, if the assumptions hold", verdict) };
-        let why = if data.loses == Answer::Yes {
-            phrases::then(why, words!("Acknowledged writes can be lost."))
-        } else {
-            why
-        };
+        let loss = (data.loses == Answer::Yes).then(|| words!("Acknowledged writes can be lost."));
+        let why = phrases::then(why, loss.unwrap_or_default());
         Some(match steps.iter().all(|step| step.clean) {
             true => words!("After a clean shutdown of {lost}: {verdict}. {why}", lost, verdict, why),
             false => words!("Without {lost}: {verdict}. {why}", lost, verdict, why),

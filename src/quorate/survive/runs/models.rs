@@ -1,10 +1,9 @@
 //! Completes the scenario that a system provides, and checks it against the table.
 
-use super::figures::{keeps_writing, lost_writes};
+use super::figures::{finished, keeps_writing, lost_writes};
 use crate::model::SettingValue;
 use crate::quorum::{Stake, apart};
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::Progress;
 use crate::survive::model::durability::Durability;
 use crate::survive::model::{Answer, Cluster, Step, phrases};
 use crate::survive::simulation::{Cast, has_cut, stakes};
@@ -78,8 +77,7 @@ pub(super) fn seed_without_rivals(run: &Scenario) -> u64 {
         return run.seed;
     }
     let troubles = |seed: &u64| {
-        let mut played = Scenario { seed: *seed, ..run.clone() }.run();
-        while played.advance(u32::MAX) == Progress::Running {}
+        let played = finished(&Scenario { seed: *seed, ..run.clone() });
         let leaders = run.nodes().filter(|node| played.inspect_last(*node).is_some_and(|seen| seen.leads));
         (leaders.count(), played.violations().len())
     };
@@ -94,35 +92,22 @@ pub(super) fn contradiction(cluster: &Cluster, cast: &Cast, run: &Scenario, step
     if gaps.is_none() && (!has_cut(steps) || writes == Answer::Depends) {
         return None;
     }
-    let mut played = run.run();
-    while played.advance(u32::MAX) == Progress::Running {}
+    let played = finished(run);
     let relays = cluster.system.descriptor().model.relays;
     let loses = Durability::after(cluster, cluster.checked_rule().ok()?.as_ref(), steps).loses;
     let (has_lost, is_writing) = (lost_writes(&*played) > 0, keeps_writing(&*played));
     let misses_loss = steps.len() == 1 && loses == Answer::Yes && !has_lost;
-    if let Some(gaps) = gaps {
-        let opposite = if is_writing { Answer::No } else { Answer::Yes };
-        let differs = writes == opposite || misses_loss || has_lost && loses != Answer::Yes;
-        return differs.then(|| {
-            words!("No simulation shows this row, because the simulator does not fully model {gaps}.", gaps)
-        });
-    }
-    match (writes == Answer::Yes, is_writing) {
-        (true, true) | (false, false) if misses_loss => Some(words!(
-            "No simulation shows this row, because the data loss depends on timing and does not occur in the simulated run."
-        )),
-        (true, true) | (false, false) => None,
-        (true, false) if relays => Some(words!(
-            "No simulation shows this row, because {system} relays messages around a failed link and the model does not.",
-            system
-        )),
-        (true, false) => Some(words!(
-            "No simulation shows this row, because the model stops accepting writes after this link failure, unlike {system}.",
-            system
-        )),
-        (false, true) => Some(words!(
-            "No simulation shows this row, because the model still accepts writes after this link failure, unlike {system}.",
-            system
-        )),
-    }
+    let differs = writes == if is_writing { Answer::No } else { Answer::Yes };
+    let why = match gaps {
+        Some(gaps) if differs || misses_loss || has_lost && loses != Answer::Yes => {
+            words!("the simulator does not fully model {gaps}", gaps)
+        }
+        None if differs && relays && !is_writing => {
+            words!("{system} relays messages around a failed link and the model does not", system)
+        }
+        None if differs => words!("the model handles this link failure differently from {system}", system),
+        None if misses_loss => words!("the data loss depends on timing and does not occur in this run"),
+        _ => return None,
+    };
+    Some(words!("No simulation shows this row, because {why}.", why))
 }

@@ -3,11 +3,9 @@
 crate::model::translations!(crate::survive::systems::cassandra);
 
 use super::Descriptor;
-use crate::scenario::Refusal;
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::model::{Attribute, OptionKind};
 use crate::survive::simulation::Model;
 
 pub(in crate::survive) mod rule;
@@ -30,14 +28,10 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         counts: |node| node.started,
         health: "nodetool status",
         guide: "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html",
-        ..Profile::new("cassandra", "Cassandra", Design::TokenRing, new_rule)
+        ..Profile::new("cassandra", "Cassandra", Design::TokenRing, rule::new)
     },
     formats: &[],
     changes: &[],
     deployment: super::Deployment { keywords: &["cassandra", "k8ssandra"], commands: &[] },
     model: Model::new(run::of),
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(rule::Cassandra::new(cluster)?))
-}

@@ -6,81 +6,59 @@
 
 use crate::scenario::{Place, Refusal, Words, words};
 use crate::survive::model::check::{refusal, wrong_nodes};
-use crate::survive::model::damage::{Damage, NOWHERE, PLACES, Places, Weights, each};
+use crate::survive::model::damage::{Damage, NOWHERE, PLACES, Places, Weights, each, such};
 use crate::survive::model::document::whole;
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Clause, Finding, Tally, Verdict};
+use crate::survive::model::options::Options;
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, RACKS_MAX, Step, System, phrases};
 use serde_json::Value;
 
-/// The names of the consistency levels, in the order of [`Level::ALL`].
+/// The consistency levels. The first is the default.
 pub(in crate::survive) const LEVELS: &[&str] =
     &["QUORUM", "LOCAL_QUORUM", "EACH_QUORUM", "ONE", "LOCAL_ONE", "TWO", "THREE", "ALL"];
 const FACTOR_DEFAULT: u128 = 3;
 const FACTOR_MAX: u128 = 1_000;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Level {
-    Quorum,
-    LocalQuorum,
-    EachQuorum,
-    Count(u128),
-    LocalOne,
-    All,
-}
-
-impl Level {
-    const ALL: [Self; LEVELS.len()] = [
-        Self::Quorum,
-        Self::LocalQuorum,
-        Self::EachQuorum,
-        Self::Count(1),
-        Self::LocalOne,
-        Self::Count(2),
-        Self::Count(3),
-        Self::All,
-    ];
-
-    const fn is_local(self) -> bool {
-        matches!(self, Self::LocalQuorum | Self::LocalOne)
-    }
-}
-
-/// The nodes of a data centre that are down.
+/// Some nodes of a data centre.
 #[derive(Clone, Copy, Default)]
-struct Down {
+struct Nodes {
     nodes: u32,
     /// A bit for each rack that has one of them.
     racks: u64,
 }
 
+impl Nodes {
+    const fn with(self, rack: u64) -> Self {
+        Self { nodes: self.nodes + 1, racks: self.racks | rack }
+    }
+}
+
 #[derive(Clone, Copy, Default)]
 struct DataCentre {
     factor: u128,
-    nodes: u32,
-    /// A bit for each rack that has a node.
-    racks: u64,
+    all: Nodes,
 }
 
 impl DataCentre {
     /// The replicas that are up, of the token range that has the fewest.
-    fn replicas(&self, down: Down) -> u128 {
-        let (placed, hit) = (self.nodes.min(self.factor as u32), down.racks.count_ones());
-        let repeats = placed.saturating_sub(self.racks.count_ones());
+    fn replicas(&self, down: Nodes) -> u128 {
+        let (placed, hit) = (self.all.nodes.min(self.factor as u32), down.racks.count_ones());
+        let repeats = placed.saturating_sub(self.all.racks.count_ones());
         (placed - placed.min(hit + repeats.min(down.nodes - hit))).into()
     }
 }
 
-pub(super) struct Cassandra {
+struct Cassandra {
     centres: [DataCentre; PLACES],
     /// The data centres that should have replicas.
     replicated: Places,
     /// The data centre of each node, and the bit of its rack.
     racks: Vec<(usize, u64)>,
     nodes: Weights,
-    level: Level,
-    level_name: &'static str,
+    /// One of [`LEVELS`].
+    level: &'static str,
     system: System,
 }
 
@@ -107,51 +85,39 @@ pub(in crate::survive) fn factors(cluster: &Cluster) -> Result<[u128; PLACES], R
     Ok(factors)
 }
 
-impl Cassandra {
-    pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
-        let level = cluster.options.get("consistency");
-        let level = level.map_or(Ok(0), |level| Place::named("options.consistency", level).choice(LEVELS))?;
-        let mut centres = factors(cluster)?.map(|factor| DataCentre { factor, ..DataCentre::default() });
-        let (mut known, mut racks) = (Vec::new(), Vec::new());
-        for node in &cluster.nodes {
-            let (rack, centre) = ((node.place(), node.rack.as_str()), &mut centres[node.place()]);
-            let index = known.iter().position(|other| *other == rack).unwrap_or(known.len());
-            if index == RACKS_MAX {
-                let expected = words!("a list with at most {RACKS_MAX} racks", RACKS_MAX);
-                return Err(wrong_nodes(expected, cluster.racks().len().max(RACKS_MAX + 1)));
-            }
-            if index == known.len() {
-                known.push(rack);
-            }
-            // A node that never started has no tokens.
-            if node.started {
-                centre.nodes += 1;
-                centre.racks |= 1 << index;
-            }
-            racks.push((node.place(), 1 << index));
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    let level = Options(cluster).choice("consistency")?;
+    let mut centres = factors(cluster)?.map(|factor| DataCentre { factor, ..DataCentre::default() });
+    let (mut known, mut racks) = (Vec::new(), Vec::new());
+    for node in &cluster.nodes {
+        let (rack, centre) = ((node.place(), node.rack.as_str()), &mut centres[node.place()]);
+        let index = known.iter().position(|other| *other == rack).unwrap_or(known.len());
+        if index == RACKS_MAX {
+            let expected = words!("a list with at most {RACKS_MAX} racks", RACKS_MAX);
+            return Err(wrong_nodes(expected, cluster.racks().len().max(RACKS_MAX + 1)));
         }
-        let replicated =
-            (0..PLACES).filter(|place| centres[*place].factor > 0).fold(0, |all, place| all | 1 << place);
-        let nodes = Weights::count(cluster, |_| true);
-        Ok(Self {
-            centres,
-            replicated,
-            racks,
-            nodes,
-            level: Level::ALL[level],
-            level_name: LEVELS[level],
-            system: cluster.system,
-        })
+        if index == known.len() {
+            known.push(rack);
+        }
+        // A node that never started has no tokens.
+        if node.started {
+            centre.all = centre.all.with(1 << index);
+        }
+        racks.push((node.place(), 1 << index));
     }
+    let replicated = such((1 << PLACES) - 1, |place| centres[place].factor > 0);
+    let nodes = Weights::count(cluster, |_| true);
+    Ok(Box::new(Cassandra { centres, replicated, racks, nodes, level, system: cluster.system }))
+}
 
+impl Cassandra {
     /// The replicas that are up in each data centre.
     fn replicas(&self, damage: &Damage) -> [u128; PLACES] {
-        let mut down = [Down::default(); PLACES];
+        let mut down = [Nodes::default(); PLACES];
         for node in damage.nodes.iter().filter(|node| **node < self.racks.len() && self.nodes.of(**node) > 0)
         {
             let (place, rack) = self.racks[*node];
-            down[place].nodes += 1;
-            down[place].racks |= rack;
+            down[place] = down[place].with(rack);
         }
         let mut replicas = [0; PLACES];
         for place in each(self.replicated & !damage.sites) {
@@ -169,28 +135,29 @@ impl Cassandra {
             Tally::majority(each(self.replicated).map(reached).sum(), all)
         };
         match self.level {
-            Level::Quorum => global(),
-            Level::Count(need) => Tally { need, ..global() },
-            Level::All => Tally { need: global().all, ..global() },
-            Level::LocalQuorum => local(place),
-            Level::LocalOne => Tally { need: 1, ..local(place) },
-            Level::EachQuorum => {
-                each(self.replicated).map(local).min_by_key(|tally| tally.margin()).unwrap_or_default()
+            "ONE" => Tally { need: 1, ..global() },
+            "TWO" => Tally { need: 2, ..global() },
+            "THREE" => Tally { need: 3, ..global() },
+            "ALL" => Tally { need: global().all, ..global() },
+            "LOCAL_ONE" => Tally { need: 1, ..local(place) },
+            "LOCAL_QUORUM" => local(place),
+            "EACH_QUORUM" => {
+                each(self.replicated).map(local).min_by_key(|own| own.margin()).unwrap_or_default()
             }
+            _ => global(),
         }
     }
 
-    /// The nodes of a data centre that each take one more replica from its worst token range.
-    fn worst_order(&self, place: usize) -> Vec<usize> {
-        self.of_one_range(place, self.nodes.heaviest())
+    fn is_local(&self) -> bool {
+        self.level.starts_with("LOCAL_")
     }
 
-    /// The same among some nodes.
+    /// Those of these nodes that each take one more replica from the worst token range of a data centre.
     fn of_one_range(&self, place: usize, nodes: Vec<usize>) -> Vec<usize> {
         let centre = &self.centres[place];
-        let (mut down, mut order) = (Down::default(), Vec::new());
+        let (mut down, mut order) = (Nodes::default(), Vec::new());
         for node in nodes.into_iter().filter(|node| self.racks[*node].0 == place) {
-            let further = Down { nodes: down.nodes + 1, racks: down.racks | self.racks[node].1 };
+            let further = down.with(self.racks[node].1);
             if centre.replicas(further) < centre.replicas(down) {
                 down = further;
                 order.push(node);
@@ -200,31 +167,25 @@ impl Cassandra {
     }
 }
 
-fn replicas(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "{who} has {have} of {all} replicas of the worst-affected token range and needs {need}",
+fn replicas(who: Words, tally: Tally) -> Words {
+    tally.words(
         who,
-        have,
-        all,
-        need
+        text!("{who} has {have} of {all} replicas of the worst-affected token range and needs {need}"),
     )
 }
 
-fn weakest(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "{who} has {have} of {all} replicas in the worst-affected data centre and needs {need}",
+fn weakest(who: Words, tally: Tally) -> Words {
+    tally.words(
         who,
-        have,
-        all,
-        need
+        text!("{who} has {have} of {all} replicas in the worst-affected data centre and needs {need}"),
     )
 }
 
 impl Rule for Cassandra {
     fn judge(&self, steps: &[Step]) -> Finding {
         let damage = Damage::of(steps);
-        let (up, is_local) = (self.replicas(&damage), self.level.is_local());
-        let clause: Clause = if self.level == Level::EachQuorum { weakest } else { replicas };
+        let (up, is_local) = (self.replicas(&damage), self.is_local());
+        let clause: Clause = if self.level == "EACH_QUORUM" { weakest } else { replicas };
         // Nobody asks for a local level where the keyspace has no replicas.
         let clients = self.nodes.left(&damage).places & if is_local { self.replicated } else { Places::MAX };
         // At a level that is not local, clients that reach the same places have the same.
@@ -236,8 +197,7 @@ impl Rule for Cassandra {
             last = Some(place);
         }
         let tally = |place: usize| tallies[place];
-        let served =
-            each(clients).filter(|place| tally(*place).is_met()).fold(0, |all, place| all | 1 << place);
+        let served = such(clients, |place| tally(place).is_met());
         let worst = |places| each(places).min_by_key(|place| tally(*place).margin());
         match (worst(served), worst(clients & !served)) {
             (Some(_), Some(place)) if is_local => Finding {
@@ -261,7 +221,7 @@ impl Rule for Cassandra {
 
     fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
         // A majority of all replicas, or of each data centre, cannot be lost while another is left.
-        let is_weak = !matches!(self.level, Level::Quorum | Level::EachQuorum | Level::All);
+        let is_weak = !matches!(self.level, "QUORUM" | "EACH_QUORUM" | "ALL");
         let last = steps.last().filter(|last| is_weak && !last.clean)?;
         let damage = Damage::of(std::slice::from_ref(last));
         let mut lost = damage.nodes.clone();
@@ -273,7 +233,7 @@ impl Rule for Cassandra {
             nodes.get(..self.tally(&[0; PLACES], place, 0).need as usize).map(<[usize]>::to_vec)
         };
         let mut ranges = each(self.replicated).map(|place| (place, self.of_one_range(place, lost.clone())));
-        let holders = match self.level.is_local() {
+        let holders = match self.is_local() {
             true => ranges.find_map(|(place, nodes)| enough(place, nodes)),
             false => enough(NOWHERE, ranges.flat_map(|(_, nodes)| nodes).collect()),
         };
@@ -289,15 +249,16 @@ impl Rule for Cassandra {
     }
 
     fn worst_orders(&self) -> Vec<Vec<usize>> {
-        let orders: Vec<Vec<usize>> = each(self.replicated).map(|place| self.worst_order(place)).collect();
+        let order = |place| self.of_one_range(place, self.nodes.heaviest());
+        let orders: Vec<Vec<usize>> = each(self.replicated).map(order).collect();
         let from = |first| [orders[first..].concat(), orders[..first].concat()].concat();
         (0..orders.len()).map(from).collect()
     }
 
     fn sentence(&self) -> Words {
-        let (level, system) = (self.level_name, self.system.name());
+        let (level, system) = (self.level, self.system.name());
         let of = |place: usize| {
-            let Tally { all, need, .. } = match self.level == Level::EachQuorum {
+            let Tally { all, need, .. } = match self.level == "EACH_QUORUM" {
                 true => Tally::majority(0, self.centres[place].factor),
                 false => self.tally(&[0; PLACES], place, 0),
             };
@@ -308,25 +269,12 @@ impl Rule for Cassandra {
             counts.truncate(1);
         }
         let counts = phrases::all_of(counts);
-        match self.level {
-            Level::LocalQuorum | Level::LocalOne => words!(
-                "At {level}, {system} needs {counts} replicas in the client's data centre.",
-                level,
-                system,
-                counts
-            ),
-            Level::EachQuorum => {
-                words!(
-                    "At {level}, {system} needs {counts} replicas in each data centre.",
-                    level,
-                    system,
-                    counts
-                )
-            }
-            Level::Quorum | Level::Count(_) | Level::All => {
-                words!("At {level}, {system} needs {counts} replicas.", level, system, counts)
-            }
-        }
+        let text = match level {
+            "EACH_QUORUM" => text!("At {level}, {system} needs {counts} replicas in each data centre."),
+            _ if !self.is_local() => text!("At {level}, {system} needs {counts} replicas."),
+            _ => text!("At {level}, {system} needs {counts} replicas in the client's data centre."),
+        };
+        Words::with(&text, &[("level", &level), ("system", &system), ("counts", &counts)])
     }
 
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
@@ -335,15 +283,15 @@ impl Rule for Cassandra {
         )];
         if self.system == System::ScyllaDb {
             notes.push(words!(
-                "Schema and topology changes need a majority of ScyllaDB's Raft voters, regardless of the consistency level. If that majority is permanently lost, you must use the manual recovery procedure to replace or remove nodes."
+                "Schema and topology changes need a majority of ScyllaDB's Raft voters, regardless of the consistency level."
             ));
-            if self.level == Level::EachQuorum {
+            if self.level == "EACH_QUORUM" {
                 notes.push(words!(
                     "ScyllaDB supports EACH_QUORUM only for writes. Reads must use another consistency level."
                 ));
             }
         }
-        if cluster.sites.len() > 2 && !self.level.is_local() {
+        if cluster.sites.len() > 2 && !self.is_local() {
             notes.push(words!(
                 "Replicas behind a failed link still appear to be up, because gossip passes through a third site. A read sent to them may time out even if enough other replicas are reachable."
             ));
@@ -354,7 +302,7 @@ impl Rule for Cassandra {
                 FACTOR_DEFAULT
             ));
         }
-        for (place, DataCentre { factor, nodes, .. }) in self.centres.iter().enumerate() {
+        for (place, DataCentre { factor, all: Nodes { nodes, .. }, .. }) in self.centres.iter().enumerate() {
             let site =
                 cluster.sites.get(place).map_or_else(|| words!("The cluster"), |site| phrases::name(site));
             if *factor > u128::from(*nodes) {

@@ -5,14 +5,13 @@ use crate::model::{COPIES, Expr, Key, NodeId, SettingValue, Time};
 use crate::scenario::{Quorums, Scenario, Words, words};
 use crate::sim::ClientPlan;
 use crate::survive::model::{Cluster, Step};
-use crate::survive::simulation::{Cast, LAG, SETTLE, plain};
+use crate::survive::simulation::{Cast, LAG, SETTLE, plain, reason};
 
 /// The version store, in which only the replicas that the consistency level counts have a vote. If
 /// `holders` are to lose a write, they are replicas too, and a second client writes through the first of them.
 pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize]) -> Result<Scenario, Words> {
-    let said = |refusal: crate::scenario::Refusal| Words::each(|lang| refusal.sentence(lang));
-    let (finding, factors) =
-        (cluster.checked_rule().map_err(said)?.judge(steps), factors(cluster).map_err(said)?);
+    let finding = cluster.checked_rule().map_err(reason)?.judge(steps);
+    let factors = factors(cluster).map_err(reason)?;
     let level = cluster.options.get("consistency").and_then(|level| level.as_str()).unwrap_or("QUORUM");
     let lost = cluster.lost(steps);
     let is_up = |node: &usize| cluster.nodes[*node].started && !lost.contains(node);
@@ -25,17 +24,14 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
     };
     let home = nodes().rev().max_by_key(fitness).unwrap_or(0);
     let is_local = level.starts_with("LOCAL_");
-    let counted = (0..factors.len()).filter(|centre| {
-        factors[*centre] > 0 && (!is_local || !holders.is_empty() || *centre == place(&home))
-    });
-    let centres: Vec<(usize, Vec<usize>)> = counted
-        .map(|centre| {
-            let (up, mut down): (Vec<_>, Vec<_>) =
-                nodes().filter(|node| place(node) == centre && cluster.nodes[*node].started).partition(is_up);
-            down.sort_by_key(|node| !holders.contains(node));
-            (factors[centre] as usize, replicas(cluster, [down, up].concat(), factors[centre] as usize))
-        })
-        .collect();
+    let is_counted = |centre| !is_local || !holders.is_empty() || centre == place(&home);
+    let mut centres = Vec::new();
+    for centre in (0..factors.len()).filter(|centre| factors[*centre] > 0 && is_counted(*centre)) {
+        let has_tokens = |node: &usize| place(node) == centre && cluster.nodes[*node].started;
+        let mut own: Vec<_> = nodes().filter(has_tokens).collect();
+        own.sort_by_key(|node| (is_up(node), !holders.contains(node)));
+        centres.push((factors[centre] as usize, replicas(cluster, own, factors[centre] as usize)));
+    }
 
     let mut run = plain("version-store", cluster.nodes.len())?;
     run.weights = nodes().map(|node| centres.iter().any(|(_, own)| own.contains(&node)).into()).collect();
@@ -66,23 +62,16 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
         let (start, target) = (Time((SETTLE.0 - LAG.0) * cluster.pace()), Some(NodeId::at(*holder)));
         run.clients.push(ClientPlan { start, target, limit: Some(1), key: Key(1), ..run.clients[0] });
     }
-    run.title = words!(
-        "{protocol} with {system}'s {level}",
-        protocol = run.entry.name,
-        system = cluster.system.name(),
-        level
-    );
+    let (protocol, system) = (run.entry.name, cluster.system.name());
+    run.title = words!("{protocol} with {system}'s {level}", protocol, system, level);
     run.text = words!("The simulation shows the worst-affected token range.");
     Ok(run)
 }
 
 /// The replicas among some nodes, the first ones first: one on each rack, and more only if there are too few racks.
 fn replicas(cluster: &Cluster, nodes: Vec<usize>, factor: usize) -> Vec<usize> {
-    let (mut first, mut again) = (Vec::new(), Vec::new());
-    for node in nodes {
-        let is_taken =
-            first.iter().any(|other: &usize| cluster.nodes[*other].rack == cluster.nodes[node].rack);
-        if is_taken { &mut again } else { &mut first }.push(node);
-    }
+    let mut racks = std::collections::BTreeSet::new();
+    let (first, again): (Vec<_>, _) =
+        nodes.into_iter().partition(|node| racks.insert(&cluster.nodes[*node].rack));
     first.into_iter().chain(again).take(factor).collect()
 }

@@ -42,11 +42,6 @@ const VALUES_MAX: usize = 200_000;
 /// The tokens for one unit of voting power: the SDK's default, and that of chains whose token has 18 decimals.
 const POWER_REDUCTIONS: [u128; 2] = [10_u128.pow(6), 10_u128.pow(18)];
 
-/// Whether the answer of an RPC is about validators.
-pub(super) fn is_wrapped(text: &str) -> bool {
-    text.contains("\"validators\"") || text.contains("\"genesis_time\"")
-}
-
 /// Reads the validators.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     let start = json::start(text).unwrap_or(0);
@@ -120,9 +115,8 @@ fn listed(
         node.down = validator["jailed"] == true;
         node.started = !node.down;
         node.votes = power.ok_or_else(|| refuse(key, words!("a whole number from 1 to 2⁶⁰")))?;
-        if validator["address"].as_str().is_some_and(|address| {
-            !address.is_empty() && addresses.insert(address.into(), nodes.len()).is_some()
-        }) {
+        let address = validator["address"].as_str().unwrap_or_default();
+        if !address.is_empty() && addresses.insert(address.into(), nodes.len()).is_some() {
             return Err(refuse("address", words!("unique among the validators")));
         }
         nodes.push(node);
@@ -180,20 +174,14 @@ fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal
                 return Err(json::refuse(path, words!("a transaction in JSON"), gentx));
             }
             for message in messages {
-                let (kind, body) = message
-                    .get("@type")
-                    .map_or((&message["type"], &message["value"]), |kind| (kind, message));
-                let kind = kind.as_str().unwrap_or_default();
+                let kind = message.get("@type").unwrap_or(&message["type"]).as_str().unwrap_or_default();
+                let body = if message.get("@type").is_some() { message } else { &message["value"] };
                 if kind.ends_with("CreateValidator") {
                     nodes.push(candidate(body, &body["value"]["amount"], path.clone())?);
-                } else if kind.ends_with("elegate") || kind.contains("CreateValidator") {
-                    report.assume(
-                        &UNUSED,
-                        if kind.ends_with("elegate") { "MsgDelegate" } else { "MsgWrappedCreateValidator" },
-                    );
-                    report
-                        .notes
-                        .push(words!("`{path}` changes stake in a way that Quorate does not model.", path));
+                } else if kind.ends_with("elegate") {
+                    report.assume(&UNUSED, "MsgDelegate");
+                } else if kind.contains("CreateValidator") {
+                    report.assume(&UNUSED, "MsgWrappedCreateValidator");
                 }
             }
         }
@@ -279,8 +267,9 @@ impl<'de> Visitor<'de> for Pruner<'_> {
 }
 
 pub(super) fn is_genesis(head: &str, keys: &[String]) -> bool {
+    let has_validators = || head.contains("\"validators\"") || head.contains("\"genesis_time\"");
     json::has_any(keys, &["genesis_time", "chain_id", "app_state", "validators"])
-        || json::has_any(keys, &["result", "genesis", "consensus"]) && is_wrapped(head)
+        || json::has_any(keys, &["result", "genesis", "consensus"]) && has_validators()
 }
 
 #[cfg(test)]

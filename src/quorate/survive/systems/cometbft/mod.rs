@@ -8,11 +8,9 @@ mod rule;
 
 use super::Descriptor;
 use crate::quorum::Stake;
-use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::profile::{Design, Profile, Service};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster, NODES_MAX};
+use crate::survive::model::{Attribute, NODES_MAX};
 use crate::survive::simulation::{Model, more_than, ruled, stakes};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -25,7 +23,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: facts::ALL,
         health: "curl NODE:26657/commit",
         guide: "https://github.com/cometbft/cometbft/blob/main/spec/consensus/consensus.md",
-        ..Profile::new("cometbft", "CometBFT", Design::Peers, new_rule)
+        ..Profile::new("cometbft", "CometBFT", Design::Peers, rule::new)
     },
     formats: &[Format {
         is_large: true,
@@ -41,7 +39,3 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ..Model::new(|cluster, _, _, _| ruled("tendermint", &more_than((2, 3), &stakes(cluster))?))
     },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(rule::CometBft::new(cluster)))
-}

@@ -2,41 +2,32 @@
 //!
 //! Votes spread by gossip, so validators need not reach each other directly.
 
-use crate::scenario::{Words, words};
+use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::damage::{Damage, Weights};
 use crate::survive::model::finding::{Finding, Tally, Verdict};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, Member, Step, phrases};
 
-pub(super) struct CometBft {
+struct CometBft {
     powers: Weights,
     nodes: Weights,
 }
 
-impl CometBft {
-    pub fn new(cluster: &Cluster) -> Self {
-        Self { powers: Weights::new(cluster, Member::weight), nodes: Weights::count(cluster, |_| true) }
-    }
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(CometBft {
+        powers: Weights::new(cluster, Member::weight),
+        nodes: Weights::count(cluster, |_| true),
+    }))
+}
 
+impl CometBft {
     const fn tally(&self, have: u128) -> Tally {
         Tally { have, all: self.powers.total, need: self.powers.total * 2 / 3 + 1 }
     }
 }
 
-fn power(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!("{who} has {have} of {all} units of voting power and needs {need}", who, have, all, need)
-}
-
-/// The fewest validators that have this much power together.
-fn fewest(cluster: &Cluster, mut power: u128) -> Words {
-    let mut nodes: Vec<&Member> = cluster.nodes.iter().collect();
-    nodes.sort_by_key(|node| u128::MAX - node.weight());
-    let is_needed = |node: &&Member| {
-        let is_short = power > 0;
-        power = power.saturating_sub(node.weight());
-        is_short
-    };
-    phrases::all_of(nodes.into_iter().take_while(is_needed).map(|node| phrases::name(&node.name)).collect())
+fn power(who: Words, tally: Tally) -> Words {
+    tally.words(who, text!("{who} has {have} of {all} units of voting power and needs {need}"))
 }
 
 /// Validators who can fork the chain: the heaviest, until the others fall into two sides that each have `need` with them.
@@ -81,25 +72,24 @@ impl Rule for CometBft {
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
         let Tally { all, need, .. } = self.tally(0);
         // Two quorums share at least this much, and all of it has signed twice.
-        let (halt, fork) = (all - need + 1, 2 * need - all);
-        let name = |node: usize| phrases::name(&cluster.nodes[node].name);
-        let who =
-            forkers(&self.powers, need).map(|nodes| phrases::all_of(nodes.into_iter().map(name).collect()));
-        let example = who.map(|who| words!("For example, this set can cause it: {who}.", who));
-        vec![
+        let fork = 2 * need - all;
+        let names = |nodes: Vec<usize>| {
+            phrases::all_of(nodes.iter().map(|node| phrases::name(&cluster.nodes[*node].name)).collect())
+        };
+        let example = forkers(&self.powers, need).map(names);
+        let example = example.map(|who| words!("For example, this set can cause it: {who}.", who));
+        let halting = self.powers.left(&Damage::default()).all().checked_sub(need).map(|spare| {
             words!(
                 "Validators with a combined voting power of {halt} can halt the chain by not voting. A smallest such set is {who}.",
-                halt,
-                who = fewest(cluster, halt)
-            ),
-            phrases::then(
-                words!(
-                    "A fork requires double-signing by validators with a combined voting power of at least {fork}.",
-                    fork
-                ),
-                example.unwrap_or_default(),
-            ),
-            words!("A halted chain still serves queries about committed blocks."),
-        ]
+                halt = spare + 1,
+                who = names(self.powers.breaking(need))
+            )
+        });
+        let forking = words!(
+            "A fork requires double-signing by validators with a combined voting power of at least {fork}.",
+            fork
+        );
+        let reads = words!("A halted chain still serves queries about committed blocks.");
+        halting.into_iter().chain([phrases::then(forking, example.unwrap_or_default()), reads]).collect()
     }
 }

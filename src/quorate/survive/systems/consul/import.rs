@@ -37,7 +37,20 @@ struct Peer<'a> {
     is_voter: bool,
 }
 
+/// A row of `consul members`.
+struct Agent<'a> {
+    line: usize,
+    node: &'a str,
+    address: &'a str,
+    is_alive: bool,
+}
+
 impl Peer<'_> {
+    /// Whether an agent is this server. `members -wan` appends the data centre, and another may use the same names.
+    fn is(&self, Agent { node, address, .. }: &Agent<'_>) -> bool {
+        *node == self.node || hosts::is_same(node, self.node) && hosts::is_same(address, self.address)
+    }
+
     /// Whether this is a server of Nomad: by the default ports, or else by the command or Nomad's default region.
     fn is_of_nomad(&self, asks_nomad: bool) -> bool {
         self.address.ends_with(":4647")
@@ -52,7 +65,7 @@ pub(super) fn is_list(text: &str) -> bool {
 
 /// Reads the servers.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
-    let (mut lists, mut settings, mut failed) = (Lists::new(), Vec::new(), Vec::new());
+    let (mut lists, mut settings, mut agents) = (Lists::new(), Vec::new(), Vec::new());
     let (mut is_in_table, mut asks_nomad, mut first_of_nomad) = (false, false, None);
     for line in lines(text) {
         if let Some(peer) = peer(line.text) {
@@ -79,8 +92,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
             [key, "=", "\"\""] if TAGS.contains(key) => report.account(line),
             [key, "=", _] if HARMLESS.contains(key) => report.account(line),
             ["Node", "ID" | "Address", ..] => report.account(line),
-            [node, _, status @ ("alive" | "failed" | "leaving" | "left"), _, ..] if has_address => {
-                failed.extend((*status != "alive").then_some((line.number, *node)));
+            [node, address, status @ ("alive" | "failed" | "leaving" | "left"), _, ..] if has_address => {
+                agents.push(Agent { line: line.number, node, address, is_alive: *status == "alive" });
                 report.account(line);
             }
             [key, "=", _] if TAGS.contains(key) => report.not_modelled(line, &UNUSED, key),
@@ -113,7 +126,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         doubt(line.number, gap(), report);
     }
     let options = settings.into_iter().map(|(_, option)| option).collect();
-    Ok(Cluster { options, ..Cluster::new(System::Consul, servers(&peers, &failed, report)?) })
+    Ok(Cluster { options, ..Cluster::new(System::Consul, servers(&peers, &agents, report)?) })
 }
 
 /// The first row below a comment or a label, such as `dc2:`, within a list.
@@ -124,10 +137,10 @@ fn below_label<'a>(text: &str, peers: &List<'a, Peer<'a>>) -> Option<Line<'a>> {
     peers.iter().map(|(line, _)| *line).find(|line| line.number > label.number)
 }
 
-/// The nodes of one list. `failed` has the lines and names of the agents that gossip does not find alive.
+/// The nodes of one list.
 fn servers(
     peers: &List<'_, Peer<'_>>,
-    failed: &[(usize, &str)],
+    agents: &[Agent<'_>],
     report: &mut Report,
 ) -> Result<Vec<Member>, Refusal> {
     let leaders: Vec<_> =
@@ -141,6 +154,7 @@ fn servers(
         |peer: &Peer<'_>| Member { learner: !peer.is_voter, ..Member::new(peer.node.replace(STALE, "")) };
     let mut nodes: Vec<_> = peers.iter().map(|(_, peer)| member(peer)).collect();
     report.name_nodes(&mut nodes, "consul");
+    let lists_servers = agents.iter().any(|own| own.is_alive && peers.iter().any(|(_, peer)| peer.is(own)));
     let mut ids = BTreeSet::new();
     for ((line, peer), node) in peers.iter().zip(&mut nodes) {
         if !ids.insert(peer.id) {
@@ -151,10 +165,11 @@ fn servers(
             report.address(&node.name, peer.node);
         }
         let lag = line.text.split_whitespace().nth(7).and_then(|word| word.parse::<u64>().ok());
-        if peer.node == STALE || lag > Some(LAG_MAX) {
+        let is_missing = lists_servers && !agents.iter().any(|own| peer.is(own));
+        if peer.node == STALE || lag > Some(LAG_MAX) || is_missing {
             health::mark_down(node, line.number, report);
-        } else if let Some((line, _)) = failed.iter().find(|(_, name)| hosts::is_same(name, peer.node)) {
-            health::mark_down(node, *line, report);
+        } else if let Some(agent) = agents.iter().find(|own| !own.is_alive && peer.is(own)) {
+            health::mark_down(node, agent.line, report);
         }
         if node.learner {
             report.assume(&facts::NON_VOTERS, "");
@@ -181,11 +196,9 @@ fn peer(line: &str) -> Option<Peer<'_>> {
 
 /// Whether a word is `host:port`, or the start of a UUID.
 fn is_id_or_address(word: &str) -> bool {
+    let start = word.split('-').next().unwrap_or(word);
     word.rsplit_once(':').is_some_and(|(_, port)| port.len() > 2 && port.parse::<u16>().is_ok())
-        || word
-            .split('-')
-            .next()
-            .is_some_and(|start| start.len() == 8 && u32::from_str_radix(start, 16).is_ok())
+        || start.len() == 8 && u32::from_str_radix(start, 16).is_ok()
 }
 
 #[cfg(test)]

@@ -7,13 +7,11 @@ mod import;
 mod run;
 
 use super::Descriptor;
-use super::raft::{Dialect, Raft};
-use crate::scenario::{Place, Refusal, Words, words};
+use super::raft::{self, Dialect};
+use crate::scenario::{Refusal, Words, words};
 use crate::survive::input::{Format, Sign};
-use crate::survive::model::document::whole;
-use crate::survive::model::options::option;
+use crate::survive::model::options::{Options, option};
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
 use crate::survive::model::{Attribute, Cluster, OptionKind};
 use crate::survive::simulation::Model;
 
@@ -28,7 +26,9 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: facts::ALL,
         health: "consul members",
         guide: "https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage",
-        ..Profile::new("consul", "Consul", Design::Election, new_rule)
+        ..Profile::new("consul", "Consul", Design::Election, |cluster| {
+            Ok(raft::rule(cluster, Dialect::new(notes), autopilot(cluster)?))
+        })
     },
     formats: &[Format::new(11, Sign::Line(import::is_list), import::read)],
     changes: &[
@@ -46,20 +46,14 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     model: Model::new(run::of),
 };
 
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Raft::new(cluster, Dialect::new(notes), autopilot(cluster)?)))
-}
-
 /// The setting `min_quorum` of Consul's autopilot, unless that removes no servers.
 fn autopilot(cluster: &Cluster) -> Result<Option<u128>, Refusal> {
+    let options = Options(cluster);
     let removes = match cluster.options.get("cleanup_dead_servers") {
         Some(value) if value.is_boolean() => *value == true,
-        Some(value) => Place::named("options.cleanup_dead_servers", value).choice(&["true", "false"])? == 0,
-        None => true,
+        _ => options.choice("cleanup_dead_servers")? == "true",
     };
-    let least = cluster.options.get("min_quorum").map(|value| Place::named("options.min_quorum", value));
-    let least = least.map_or(Ok(0), |place| whole(&place, u32::MAX.into()))?;
-    Ok(removes.then_some(least))
+    Ok(removes.then_some(options.number("min_quorum", 0, 0, u32::MAX)?.into()))
 }
 
 fn notes(cluster: &Cluster) -> Vec<Words> {

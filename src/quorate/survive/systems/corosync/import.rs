@@ -38,6 +38,7 @@ struct Entry<'a> {
 }
 
 /// The nodes, with their ids as they stand in the file.
+#[derive(Default)]
 pub(super) struct Nodelist {
     /// A quorum device may be the last, and has no id.
     pub nodes: Vec<Member>,
@@ -50,10 +51,7 @@ pub(super) struct Nodelist {
 
 /// Whether a text has one of corosync's sections.
 pub(super) fn is_config(text: &str) -> bool {
-    let opens = |line: Line<'_>| {
-        section(line.text).is_some_and(|name| matches!(name, "totem" | "nodelist" | "quorum"))
-    };
-    lines(text).any(opens)
+    lines(text).any(|line| matches!(section(line.text), Some("totem" | "nodelist" | "quorum")))
 }
 
 /// Reads the cluster. A quorum device is its last node.
@@ -69,10 +67,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         }
     }
     let entries = last_file(entries, report);
-    let mut list = nodelist(&entries)?;
-    if list.nodes.is_empty() {
-        list = unlisted(&entries, report)?;
-    }
+    let mut list = nodelist(&entries, report)?;
     if find(&entries, "quorum.provider").is_none() {
         report.assume(&facts::VOTEQUORUM, "");
     }
@@ -101,10 +96,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
 
 /// The entries of the last of several files. A file has one `nodelist`, and the next begins where a section is repeated.
 fn last_file<'a>(mut entries: Vec<Entry<'a>>, report: &mut Report) -> Vec<Entry<'a>> {
-    let Some(last) = entries.iter().rposition(|entry| entry.path == "nodelist") else { return entries };
-    let Some(earlier) = entries[..last].iter().rposition(|entry| entry.path == "nodelist") else {
-        return entries;
-    };
+    let lists: Vec<_> = (0..entries.len()).filter(|at| entries[*at].path == "nodelist").collect();
+    let [.., earlier, last] = lists[..] else { return entries };
     replaces(entries[last].line.number, entries[earlier].line.number, report);
     let mut seen = BTreeSet::new();
     let is_repeated = |(at, entry): (usize, &Entry<'_>)| {
@@ -127,16 +120,10 @@ impl Entry<'_> {
 
 /// Moves the refusal of an option or of the device's votes from the cluster's document to the line in the file.
 fn at_its_line(refusal: Refusal, entries: &[Entry<'_>], device: usize) -> Refusal {
-    let setting = match refusal.path.strip_prefix("options.") {
-        Some(key) => find(entries, &format!("quorum.{key}")),
-        None => {
-            find(entries, "quorum.device.votes").filter(|_| refusal.path == format!("nodes[{device}].votes"))
-        }
-    };
-    match setting {
-        Some((line, _)) => line.refuse(refusal.expected),
-        None => refusal,
-    }
+    let votes = (refusal.path == format!("nodes[{device}].votes")).then_some("device.votes");
+    let key = refusal.path.strip_prefix("options.").or(votes);
+    let Some((line, _)) = key.and_then(|key| find(entries, &format!("quorum.{key}"))) else { return refusal };
+    line.refuse(refusal.expected)
 }
 
 /// The value of a setting of the `quorum` section as an option, if it is one.
@@ -152,48 +139,44 @@ fn option(
         id.map(|id| list.public_id(id))
             .ok_or_else(|| line.refuse(words!("set to `lowest`, `highest` or the IDs of listed nodes")))
     };
-    Ok(match (key, value) {
+    let option = match (key, value) {
         ("two_node" | "wait_for_all" | "last_man_standing" | "auto_tie_breaker", _) => {
-            Some((line.whole_number(value)? != 0).into())
+            (line.whole_number(value)? != 0).into()
         }
         // corosync takes 0 expected votes for none given.
-        ("expected_votes", "0") => None,
-        ("last_man_standing_window" | "expected_votes", _) => Some(line.whole_number(value)?.into()),
+        ("expected_votes", "0") => return Ok(None),
+        ("last_man_standing_window" | "expected_votes", _) => line.whole_number(value)?.into(),
         ("auto_tie_breaker_node" | "device.net.tie_breaker", "lowest" | "highest")
-        | ("device.net.algorithm", "ffsplit" | "lms") => Some(value.into()),
-        ("auto_tie_breaker_node", _) => {
-            Some(value.split_whitespace().map(id).collect::<Result<Vec<_>, _>>()?.into())
-        }
-        ("device.net.tie_breaker", _) => Some(id(value)?.into()),
+        | ("device.net.algorithm", "ffsplit" | "lms") => value.into(),
+        ("auto_tie_breaker_node", _) => value.split_whitespace().map(id).collect::<Result<Value, _>>()?,
+        ("device.net.tie_breaker", _) => id(value)?.into(),
+        _ => return check_other(line, key, value, report).map(|()| None),
+    };
+    Ok(Some(option))
+}
+
+/// Reports a setting of the `quorum` section that is no option, unless it is harmless.
+fn check_other(line: Line<'_>, key: &str, value: &str, report: &mut Report) -> Result<(), Refusal> {
+    match (key, value) {
         // These are the defaults, are read with the device, or change only how it is reached.
         ("provider", "corosync_votequorum")
         | ("device.model", "net")
         | ("votes", "1")
         | ("allow_downscale" | "expected_votes_tracking" | "device.master_wins", "0")
         | ("device.heuristics.mode", "off")
-        | ("device.votes" | "device.timeout" | "device.sync_timeout", _)
-        | (
-            "device.net.host"
-            | "device.net.port"
-            | "device.net.tls"
-            | "device.net.connect_timeout"
-            | "device.net.force_ip_version",
-            _,
-        ) => None,
+        | ("device.votes" | "device.timeout" | "device.sync_timeout" | "device.net.connect_timeout", _)
+        | ("device.net.host" | "device.net.port" | "device.net.tls" | "device.net.force_ip_version", _) => {}
         ("provider" | "allow_downscale" | "device.model" | "device.net.algorithm", _) => {
             return Err(line.refuse_setting());
         }
-        // Heuristics run only if `mode` says so.
-        _ if key.starts_with("device.heuristics.") && key != "device.heuristics.mode" => None,
         ("votes" | "expected_votes_tracking" | "device.master_wins" | "device.heuristics.mode", _) => {
             report.not_modelled(line, &UNUSED, key);
-            None
         }
-        _ => {
-            report.flag(line);
-            None
-        }
-    })
+        // Heuristics run only if `mode` says so.
+        _ if key.starts_with("device.heuristics.") => {}
+        _ => report.flag(line),
+    }
+    Ok(())
 }
 
 /// The quorum device, if there is one.
@@ -207,9 +190,7 @@ fn device(entries: &[Entry<'_>], list: &Nodelist, report: &mut Report) -> Result
         }
         return Ok(None);
     };
-    let mut device = Member::new("");
-    device.arbiter = true;
-    device.votes = if let Some((line, votes)) = find(entries, "quorum.device.votes") {
+    let votes = if let Some((line, votes)) = find(entries, "quorum.device.votes") {
         line.whole_number(votes)?.into()
     } else if list.nodes.iter().all(|node| node.votes.get() == 1) {
         // The default does not depend on the algorithm, though `ffsplit` is made for one vote.
@@ -231,10 +212,10 @@ fn device(entries: &[Entry<'_>], list: &Nodelist, report: &mut Report) -> Result
             "followed by the device's `votes`, because not every node has exactly one vote"
         )));
     };
-    Ok(Some(device))
+    Ok(Some(Member { arbiter: true, votes, ..Member::new("") }))
 }
 
-fn nodelist(entries: &[Entry<'_>]) -> Result<Nodelist, Refusal> {
+fn nodelist(entries: &[Entry<'_>], report: &mut Report) -> Result<Nodelist, Refusal> {
     let (mut nodes, mut ids, mut addresses) = (Vec::new(), Vec::new(), Vec::new());
     for node in entries.chunk_by(|_, next| next.path.starts_with("nodelist.node.")) {
         let Some(opening) = node.first().filter(|entry| entry.path == "nodelist.node") else { continue };
@@ -262,23 +243,22 @@ fn nodelist(entries: &[Entry<'_>]) -> Result<Nodelist, Refusal> {
         ids.push(id);
         nodes.push(member);
     }
-    let known: Option<Vec<u64>> = ids.into_iter().collect();
-    let is_guessed = known.is_none();
-    Ok(Nodelist {
-        ids: known.unwrap_or_else(|| (1..=nodes.len() as u64).collect()),
-        nodes,
-        addresses,
-        is_guessed,
-    })
+    if nodes.is_empty() {
+        nodes.resize(unlisted(entries)?, Member::new(""));
+        addresses.resize(nodes.len(), String::new());
+        report.assume(&facts::ONE_VOTE_EACH, "");
+    }
+    let is_guessed = ids.is_empty() || ids.contains(&None);
+    let ids =
+        if is_guessed { (1..=nodes.len() as u64).collect() } else { ids.into_iter().flatten().collect() };
+    Ok(Nodelist { nodes, ids, addresses, is_guessed })
 }
 
-/// The nodes of a multicast cluster, of which the file tells only the votes.
-fn unlisted(entries: &[Entry<'_>], report: &mut Report) -> Result<Nodelist, Refusal> {
+/// The number of nodes of a multicast cluster, of which the file tells only the votes.
+fn unlisted(entries: &[Entry<'_>]) -> Result<usize, Refusal> {
     let Some((line, votes)) = find(entries, "quorum.expected_votes") else {
-        return Err(whole(
-            words!("a `corosync.conf` with a `nodelist` or `expected_votes`"),
-            words!("a file with neither"),
-        ));
+        let expected = words!("a `corosync.conf` with a `nodelist` or `expected_votes`");
+        return Err(whole(expected, words!("a file with neither")));
     };
     let device =
         find(entries, "quorum.device.votes").map_or(Ok(0), |(line, votes)| line.whole_number(votes))?;
@@ -289,20 +269,15 @@ fn unlisted(entries: &[Entry<'_>], report: &mut Report) -> Result<Nodelist, Refu
             NODES_MAX
         )));
     }
-    report.assume(&facts::ONE_VOTE_EACH, "");
-    Ok(Nodelist {
-        nodes: vec![Member::new(""); count as usize],
-        ids: (1..=count).collect(),
-        addresses: vec![String::new(); count as usize],
-        is_guessed: true,
-    })
+    Ok(count as usize)
 }
 
 impl Nodelist {
     /// The nodes with their final ids and names.
     pub fn named(&self, report: &mut Report) -> Vec<Member> {
         let mut nodes = self.nodes.clone();
-        if !self.is_in_order() {
+        // A cluster need not state ids that are the nodes' numbers in the list.
+        if self.ids.iter().zip(1..).any(|(&id, number)| self.public_id(id) != number) {
             nodes.iter_mut().zip(&self.ids).for_each(|(node, id)| node.id = Some(self.public_id(*id)));
         }
         let numbered = |index| {
@@ -317,11 +292,6 @@ impl Nodelist {
     fn public_id(&self, id: u64) -> u64 {
         let are_small = self.ids.iter().all(|&id| id <= ID_MAX);
         if are_small { id } else { self.ids.iter().filter(|&&other| other <= id).count() as u64 }
-    }
-
-    /// Whether each id is the node's number in the list, which a cluster need not say.
-    fn is_in_order(&self) -> bool {
-        self.ids.iter().zip(1..).all(|(&id, number)| self.public_id(id) == number)
     }
 }
 
@@ -348,15 +318,12 @@ fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
         let content = uncommented(line.text);
         let setting =
             content.split_once(':').filter(|(key, _)| !key.contains(['{', '}']) && !content.ends_with('{'));
-        if let Some(name) = section(content) {
+        if let Some(name) = section(content).filter(|_| open.len() < DEPTH_MAX) {
             // corosync would take the section for a part of the one above, and then miss a brace at the end.
             if let Some((_, outer)) =
                 open.last().filter(|(outer, _)| *outer == name || matches!(name, "nodelist" | "quorum"))
             {
                 return Err(unclosed(*outer));
-            }
-            if open.len() == DEPTH_MAX {
-                return Err(line.refuse(words!("`key: value`, or the start or end of a section")));
             }
             entries.push(Entry { line, path: path(name), value: None });
             open.push((name, line));
@@ -378,11 +345,8 @@ fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
 }
 
 fn unclosed(opening: Line<'_>) -> Refusal {
-    refuse_line(
-        opening.number,
-        words!("the start of a complete section"),
-        words!("a section without a closing brace"),
-    )
+    let found = words!("a section without a closing brace");
+    refuse_line(opening.number, words!("the start of a complete section"), found)
 }
 
 #[cfg(test)]

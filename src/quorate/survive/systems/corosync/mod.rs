@@ -12,12 +12,10 @@ mod settings;
 use super::Descriptor;
 use crate::model::Manner;
 use crate::quorum::Stake;
-use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile, Service};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::model::{Attribute, OptionKind};
 use crate::survive::simulation::Model;
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -40,7 +38,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: facts::ALL,
         health: "corosync-quorumtool -s",
         guide: "https://github.com/corosync/corosync/blob/main/man/corosync-quorumtool.8",
-        ..Profile::new("corosync", "corosync", Design::Peers, new_rule)
+        ..Profile::new("corosync", "corosync", Design::Peers, rule::new)
     },
     formats: &[
         Format::new(8, Sign::Line(import::is_config), import::read),
@@ -67,9 +65,5 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         ..Model::new(run::of)
     },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(rule::Corosync::new(cluster)?))
-}
 
 const ENDS: OptionKind = OptionKind::Choice(&["lowest", "highest"]);

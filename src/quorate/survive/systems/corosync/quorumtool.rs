@@ -121,11 +121,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let listed = rows.iter().fold(0_u64, |sum, (_, row)| sum.saturating_add(row.votes));
     if listed < expected {
         let found = words!("{expected} expected votes with only {listed} present", expected, listed);
-        return Err(refuse_line(
-            line.number,
-            words!("from a cluster with no absent nodes (otherwise, paste `corosync.conf`)"),
-            found,
-        ));
+        let expected = words!("from a cluster with no absent nodes (otherwise, paste `corosync.conf`)");
+        return Err(refuse_line(line.number, expected, found));
     }
     if let Some((line, _)) = rows.iter().find(|(_, row)| row.is_withheld) {
         let expected = words!(
@@ -139,18 +136,15 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         report.assume(&facts::TIE_BREAKER, "");
     }
     rows.sort_by_key(|(_, row)| (row.id == DEVICE_ID, row.id));
-    let member = |(_, row): &(Line<'_>, Row<'_>)| {
-        let arbiter = row.id == DEVICE_ID;
-        Member { votes: row.votes.into(), arbiter, ..Member::new(if arbiter { "" } else { row.name }) }
-    };
-    let addresses =
-        rows.iter().filter(|(_, row)| row.id != DEVICE_ID).map(|(_, row)| row.name.into()).collect();
-    let nodes = rows.iter().map(member).collect();
-    let ids = ids.into_iter().filter(|id| *id != DEVICE_ID).collect();
-    Ok(Cluster {
-        options,
-        ..Cluster::new(System::Corosync, Nodelist { nodes, ids, addresses, is_guessed: false }.named(report))
-    })
+    let mut list = Nodelist::default();
+    for (_, Row { id, votes, name, .. }) in rows {
+        let arbiter = id == DEVICE_ID;
+        let node = Member::new(if arbiter { "" } else { name });
+        list.addresses.push(node.name.clone());
+        list.ids.extend((!arbiter).then_some(id));
+        list.nodes.push(Member { votes: votes.into(), arbiter, ..node });
+    }
+    Ok(Cluster { options, ..Cluster::new(System::Corosync, list.named(report)) })
 }
 
 fn options(line: Line<'_>, flags: &str, report: &mut Report) -> Result<Map<String, Value>, Refusal> {
@@ -187,10 +181,8 @@ fn row(line: &str) -> Option<Row<'_>> {
     let is_withheld = id == DEVICE_ID && *votes == "0";
     let votes = if let [.., "(votes", own] = rest { own.trim_end_matches(')') } else { votes };
     let is_state = |word: &str| word == "NR" || word.ends_with("MW") && word.contains(',');
-    let name = rest
-        .iter()
-        .find(|word| !is_state(word) && **word != "(local)")
-        .map_or("", |name| name.trim_end_matches(','));
+    let name = rest.iter().find(|word| !is_state(word) && **word != "(local)");
+    let name = name.map_or("", |name| name.trim_end_matches(','));
     Some(Row { id, votes: votes.parse().ok()?, name, is_withheld })
 }
 

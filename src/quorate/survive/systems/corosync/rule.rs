@@ -4,15 +4,14 @@
 //! out, and the answer is open. A quorum device is no member: it gives its votes to one of the sides that reach it
 //! (corosync-qdevice(8)), and only the nodes that reach it count them. Its heuristics are not modelled.
 
-use super::settings;
-use super::settings::Settings;
+use super::settings::{self, Settings};
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::damage::{Damage, Places, Weights, each};
 use crate::survive::model::finding::{Clause, Finding, Tally, Verdict, votes};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, Member, Step};
 
-pub(super) struct Corosync {
+struct Corosync {
     settings: Settings,
     /// The votes of the members of the ring.
     votes: Weights,
@@ -40,19 +39,19 @@ struct Memory {
     last_majority: Membership,
 }
 
-impl Corosync {
-    pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
-        Ok(Self {
-            settings: Settings::of(cluster)?,
-            votes: Weights::new(cluster, |node| if node.arbiter { 0 } else { node.weight() }),
-            members: Weights::count(cluster, |node| !node.arbiter),
-            device: Weights::new(cluster, |node| if node.arbiter { node.weight() } else { 0 }),
-            places: cluster.nodes.iter().map(Member::place).collect(),
-            by_id: settings::by_id(cluster),
-            down: cluster.nodes.iter().filter(|node| node.down && !node.started).map(Member::weight).sum(),
-        })
-    }
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(Corosync {
+        settings: Settings::of(cluster)?,
+        votes: Weights::new(cluster, |node| if node.arbiter { 0 } else { node.weight() }),
+        members: Weights::count(cluster, |node| !node.arbiter),
+        device: Weights::new(cluster, |node| if node.arbiter { node.weight() } else { 0 }),
+        places: cluster.nodes.iter().map(Member::place).collect(),
+        by_id: settings::by_id(cluster),
+        down: cluster.nodes.iter().filter(|node| node.down && !node.started).map(Member::weight).sum(),
+    }))
+}
 
+impl Corosync {
     /// The tally of a side with so many members. `two_node` goes by those, and not by the length of the nodelist.
     fn tally(&self, have: u128, expected: u128, members: u128) -> Tally {
         let tally = Tally::majority(have, expected);
@@ -153,14 +152,8 @@ fn tie(who: Words, Tally { have, all, .. }: Tally) -> Words {
     words!("{who} has {have} of {all} votes and includes the tie-breaker node", who, have, all)
 }
 
-fn with_device(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "{who} has {have} of {all} votes, including the quorum device, and needs {need}",
-        who,
-        have,
-        all,
-        need
-    )
+fn with_device(who: Words, tally: Tally) -> Words {
+    tally.words(who, text!("{who} has {have} of {all} votes, including the quorum device, and needs {need}"))
 }
 
 fn small_side(who: Words, _: Tally) -> Words {
@@ -225,19 +218,16 @@ impl Rule for Corosync {
 
     fn sentence(&self) -> Words {
         let Tally { all, need, .. } = self.tally(0, self.settings.expected_votes, self.members.total);
-        match self.settings.tie_breakers {
-            Some(_) => words!(
-                "corosync needs {need} of {all} votes, or half of the votes including the tie-breaker node.",
-                need,
-                all
+        let text = match self.settings.tie_breakers {
+            Some(_) => text!(
+                "corosync needs {need} of {all} votes, or half of the votes including the tie-breaker node."
             ),
-            None if self.settings.two_node && self.members.total > 2 => words!(
-                "corosync needs {need} of {all} votes. However, with two_node, a side of one or two nodes needs only 1 vote.",
-                need,
-                all
+            None if self.settings.two_node && self.members.total > 2 => text!(
+                "corosync needs {need} of {all} votes. However, with two_node, a side of one or two nodes needs only 1 vote."
             ),
-            None => words!("corosync needs {need} of {all} votes.", need, all),
-        }
+            None => text!("corosync needs {need} of {all} votes."),
+        };
+        Words::with(&text, &[("need", &need), ("all", &all)])
     }
 
     fn notes(&self, _: &Cluster) -> Vec<Words> {

@@ -1,20 +1,20 @@
 //! The options of votequorum as they take effect: corosync switches some off, and does not start with others
 //! (`votequorum_readconfig`).
 
-use crate::scenario::{Place, Refusal, Words, words};
+use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::check::refusal;
-use crate::survive::model::document::{switch, whole};
+use crate::survive::model::options::Options;
 use crate::survive::model::{Cluster, Member};
 use serde_json::Value;
 
-const WINDOW_MS_DEFAULT: u128 = 10_000;
+const WINDOW_MS_DEFAULT: u32 = 10_000;
 
 /// The settings in effect.
 pub(super) struct Settings {
     pub two_node: bool,
     pub wait_for_all: bool,
     pub last_man_standing: bool,
-    pub window_ms: u128,
+    pub window_ms: u32,
     /// With `auto_tie_breaker`, the nodes that break a tie; the first that is a member does.
     pub tie_breakers: Option<Vec<usize>>,
     /// Whether those are given by id, and not as the lowest or the highest.
@@ -32,10 +32,6 @@ pub(super) struct Device {
     pub preferred: Vec<usize>,
 }
 
-fn option<'a>(cluster: &'a Cluster, name: &str) -> Option<Place<'a>> {
-    cluster.options.get(name).map(|value| Place::named(&format!("options.{name}"), value))
-}
-
 /// The nodes of the ring, the lowest id first.
 pub(super) fn by_id(cluster: &Cluster) -> Vec<usize> {
     let mut ring: Vec<usize> =
@@ -47,21 +43,18 @@ pub(super) fn by_id(cluster: &Cluster) -> Vec<usize> {
 /// Reads `lowest`, `highest` or node ids, as nodes in their order, and whether they were ids.
 fn preference(cluster: &Cluster, name: &str) -> Result<(Vec<usize>, bool), Refusal> {
     let ring = by_id(cluster);
-    let Some(place) = option(cluster, name).filter(|place| place.word() != "lowest") else {
-        return Ok((ring, false));
-    };
-    let ids: Vec<Option<u64>> = match place.value() {
-        Some(Value::String(text)) if text == "highest" => {
-            return Ok((ring.into_iter().rev().collect(), false));
-        }
-        Some(Value::String(text)) => text.split_whitespace().map(|id| id.parse().ok()).collect(),
-        Some(Value::Array(ids)) => ids.iter().map(Value::as_u64).collect(),
-        other => vec![other.and_then(Value::as_u64)],
-    };
-    let node = |id: Option<u64>| ring.iter().copied().find(|node| Some(cluster.id_of(*node)) == id);
-    let nodes = ids.into_iter().map(node).collect::<Option<Vec<_>>>().filter(|nodes| !nodes.is_empty());
-    let expected = || words!("`lowest`, `highest` or a node ID");
-    nodes.map(|nodes| (nodes, true)).ok_or_else(|| place.refuse(expected()))
+    Options(cluster).read(name, (ring.clone(), false), |place| {
+        let ids: Vec<Option<u64>> = match place.value() {
+            _ if place.word() == "lowest" => return Ok((ring.clone(), false)),
+            _ if place.word() == "highest" => return Ok((ring.iter().copied().rev().collect(), false)),
+            Some(Value::String(text)) => text.split_whitespace().map(|id| id.parse().ok()).collect(),
+            Some(Value::Array(ids)) => ids.iter().map(Value::as_u64).collect(),
+            other => vec![other.and_then(Value::as_u64)],
+        };
+        let node = |id: Option<u64>| ring.iter().copied().find(|node| Some(cluster.id_of(*node)) == id);
+        let nodes = ids.into_iter().map(node).collect::<Option<Vec<_>>>().filter(|nodes| !nodes.is_empty());
+        Ok((nodes.ok_or_else(|| place.refuse(words!("`lowest`, `highest` or a node ID")))?, true))
+    })
 }
 
 impl Settings {
@@ -72,38 +65,32 @@ impl Settings {
             let expected = words!("a unique node ID");
             return Err(refusal(&format!("nodes[{node}].id"), cluster.id_of(node), expected));
         }
-        let flag = |name| option(cluster, name).map(|place| switch(&place)).transpose();
-        let number = |name| option(cluster, name).map(|place| whole(&place, u32::MAX.into())).transpose();
-        let (two_node, wait_for_all) = (flag("two_node")?.unwrap_or(false), flag("wait_for_all")?);
+        let options = Options(cluster);
+        let two_node = options.flag("two_node")?;
+        let implies_wait = two_node && !cluster.options.contains_key("wait_for_all");
+        let expected = options.number("expected_votes", 0, 0, u32::MAX)?.into();
         let (tie_breakers, are_listed) = preference(cluster, "auto_tie_breaker_node")?;
         let listed: u128 = cluster.nodes.iter().map(Member::weight).sum();
         let started = cluster.nodes.iter().filter(|node| node.started || node.down).map(Member::weight).sum();
         let mut settings = Self {
             two_node,
-            wait_for_all: wait_for_all.unwrap_or(two_node),
-            last_man_standing: flag("last_man_standing")?.unwrap_or(false),
-            window_ms: number("last_man_standing_window")?.unwrap_or(WINDOW_MS_DEFAULT),
-            tie_breakers: flag("auto_tie_breaker")?.unwrap_or(false).then_some(tie_breakers),
+            wait_for_all: implies_wait || options.flag("wait_for_all")?,
+            last_man_standing: options.flag("last_man_standing")?,
+            window_ms: options.number("last_man_standing_window", WINDOW_MS_DEFAULT, 0, u32::MAX)?,
+            tie_breakers: options.flag("auto_tie_breaker")?.then_some(tie_breakers),
             are_listed,
             // corosync raises the expected votes to those that it has seen.
-            expected_votes: number("expected_votes")?
-                .filter(|votes| *votes > 0)
-                .unwrap_or(listed)
-                .max(started),
+            expected_votes: u128::max(started, if expected == 0 { listed } else { expected }),
             device: None,
-            notes: Vec::new(),
+            notes: Vec::from_iter(implies_wait.then(|| words!("two_node implies wait_for_all."))),
         };
-        if two_node && wait_for_all.is_none() {
-            settings.notes.push(words!("two_node implies wait_for_all."));
-        }
         settings.read_device(cluster, &ring)?;
         settings.switch_off(cluster, ring.len(), listed)?;
         Ok(settings)
     }
 
     fn read_device(&mut self, cluster: &Cluster, ring: &[usize]) -> Result<(), Refusal> {
-        let algorithm =
-            option(cluster, "algorithm").map(|place| place.choice(&["ffsplit", "lms"])).transpose()?;
+        let algorithm = cluster.options.get("algorithm").and(Some(Options(cluster).choice("algorithm")?));
         let (mut preferred, _) = preference(cluster, "tie_breaker")?;
         let mut devices = (0..cluster.nodes.len()).filter(|node| cluster.nodes[*node].arbiter);
         let Some(node) = devices.next() else {
@@ -128,16 +115,16 @@ impl Settings {
             return Err(refusal(&format!("options.{name}"), true, expected));
         }
         let weighted = cluster.nodes.iter().position(|node| node.weight() != 1);
-        if let Some(index) = weighted.filter(|_| algorithm == Some(0)) {
-            let votes = cluster.nodes[index].votes.to_json();
+        if let Some(index) = weighted.filter(|_| algorithm == Some("ffsplit")) {
+            let expected = words!("1 when the algorithm is ffsplit");
             return Err(refusal(
                 &format!("nodes[{index}].votes"),
-                votes,
-                words!("1 when the algorithm is ffsplit"),
+                cluster.nodes[index].votes.to_json(),
+                expected,
             ));
         }
         let (votes, usual) = (cluster.nodes[node].weight(), ring.len().saturating_sub(1));
-        if algorithm == Some(1) && votes != usual as u128 {
+        if algorithm == Some("lms") && votes != usual as u128 {
             self.notes.push(words!(
                 "With lms, the quorum device's default vote count is {usual}, but this device has {votes}.",
                 usual,

@@ -7,7 +7,7 @@ use crate::survive::input::health::{check_one_leader, degraded, mark_down};
 use crate::survive::input::source::{Line, lines};
 use crate::survive::input::{Report, json};
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The lag, in log entries, above which a member is stale. Members are asked in turn, so some lag is normal.
 const LAG_MAX: u64 = 1_000;
@@ -21,6 +21,7 @@ pub(super) struct Check<'a> {
     endpoint: &'a str,
     has_failed: bool,
     leader: Option<u64>,
+    term: Option<u64>,
     index: Option<u64>,
 }
 
@@ -39,10 +40,12 @@ pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> 
             report.account(line);
         }
     }
-    check_one_leader(&checks.iter().filter_map(|own| Some((own.line, own.leader?))).collect::<Vec<_>>())?;
+    let leaders: Vec<_> = checks.iter().filter_map(|own| Some((own.line, own.leader?))).collect();
+    check_one_leader(&leaders)?;
     let newest = checks.iter().filter_map(|own| own.index).max().unwrap_or(0);
-    let is_down =
-        |own: &&Check<'_>| own.has_failed || own.index.is_some_and(|index| newest - index > LAG_MAX);
+    let term = checks.iter().filter_map(|own| own.term).max().unwrap_or(0);
+    let lags = |own: &Check<'_>| own.index.is_some_and(|index| newest - index > LAG_MAX);
+    let is_down = |own: &&Check<'_>| own.has_failed || lags(own) || own.term.is_some_and(|own| own < term);
     for check in checks.iter().filter(is_down) {
         let is_own = |url: &String| address(url) == address(check.endpoint);
         let mut owners = members.iter_mut().filter(|(_, urls)| urls.iter().any(is_own));
@@ -55,20 +58,40 @@ pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> 
         }
         has_error = false;
     }
-    // Failures go to standard error, so saved output simply lacks those members. By default, only one is asked.
-    let asked: BTreeSet<_> = checks.iter().map(|own| address(own.endpoint)).collect();
-    if asked.len() > usize::from(!text.contains("--cluster")) {
-        let is_asked = |(_, urls): &Located| urls.iter().any(|url| asked.contains(address(url)));
-        let are_known = members.iter().filter(|own| is_asked(own)).count() == asked.len();
-        has_error |= !are_known && asked.len() < members.len();
-        for (node, _) in members.iter_mut().filter(|own| are_known && !is_asked(own) && !own.0.learner) {
-            mark_down(node, checks[0].line, report);
-        }
-    }
-    if has_error {
+    if !mark_omitted(&checks, text.contains("--cluster"), members, report) || has_error {
         report.assume(&UNHEALTHY, "");
     }
+    // If a majority runs and all of it reports a status, one member must lead.
+    let voters = |is_up| members.iter().filter(|(node, _)| node.started == is_up && !node.learner).count();
+    let statuses: BTreeSet<_> = checks.iter().filter_map(|own| own.term.and(Some(own.endpoint))).collect();
+    if leaders.is_empty() && voters(true) > voters(false) && statuses.len() >= voters(true) {
+        return Err(degraded(checks[0].line));
+    }
     Ok(())
+}
+
+/// Marks the voters that a check omits, because failures go to standard error. Returns false if it cannot tell which.
+fn mark_omitted(checks: &[Check<'_>], asks_all: bool, members: &mut [Located], report: &mut Report) -> bool {
+    let mut asked = BTreeMap::new();
+    checks.iter().for_each(|own| *asked.entry(address(own.endpoint)).or_insert(0) += 1);
+    // By default, only one member is asked.
+    if asked.len() <= usize::from(!asks_all) {
+        return true;
+    }
+    let replies = |(_, urls): &Located| urls.iter().filter_map(|url| asked.get(address(url)).copied()).max();
+    let mut known: Vec<usize> = members.iter().filter_map(replies).collect();
+    if known.is_empty() {
+        return asked.len() >= members.len();
+    } else if known.len() != asked.len() && !asks_all {
+        return known.len() == members.len();
+    }
+    // One member may also have been asked alone, so the second-highest count is the number of full checks.
+    known.sort_unstable();
+    let rounds = known[known.len().saturating_sub(2)];
+    for (node, _) in members.iter_mut().filter(|own| replies(own) < Some(rounds) && !own.0.learner) {
+        mark_down(node, checks[0].line, report);
+    }
+    true
 }
 
 fn address(url: &str) -> &str {
@@ -88,7 +111,8 @@ pub(super) fn row(Line { number: line, text }: Line<'_>) -> Option<Check<'_>> {
             // The columns vary, but `IS LEADER` is the first flag, and the next numbers are the term and the index.
             let (id, mut rest) = (u64::from_str_radix(id, 16).ok()?, rest.iter());
             let leader = rest.find_map(|cell| cell.parse::<bool>().ok())?.then_some(id);
-            Some(Check { leader, index: rest.filter_map(|cell| cell.parse().ok()).nth(1), ..check })
+            let mut numbers = rest.filter_map(|cell| cell.parse().ok());
+            Some(Check { leader, term: numbers.next(), index: numbers.next(), ..check })
         }
         _ => (has_failed || text.contains(" is healthy")).then_some(check),
     }
@@ -118,6 +142,7 @@ fn objects<'a>(text: &'a str, report: &mut Report) -> Vec<Check<'a>> {
                 "health" => own.has_failed |= value == "false",
                 "errors" => own.has_failed |= value != "[]",
                 "leader" => own.leader = value.parse().ok().filter(|id| *id != 0),
+                "raftterm" => own.term = value.parse().ok(),
                 "raftindex" => own.index = value.parse().ok(),
                 _ => {}
             }

@@ -8,23 +8,14 @@ pub(super) const ALL: &[Fact] = &[NO_LEARNERS, UNHEALTHY];
 
 pub(super) const UNHEALTHY: Fact = Fact { command: "etcdctl endpoint health --cluster", ..facts::UNHEALTHY };
 
-pub(super) const NO_LEARNERS: Fact = Fact {
-    is_open: |cluster, _| !cluster.nodes.iter().any(|node| node.learner),
-    alternatives: with_a_learner,
-    command: "ETCDCTL_API=3 etcdctl member list",
-    ..Fact::new(
-        "no-learners",
-        |_| words!("which members are learners"),
-        |_| words!("The list does not show learners, so all members are assumed to vote."),
-    )
-};
+pub(super) const NO_LEARNERS: Fact = Fact::named("no-learners", |_| words!("which members are learners"))
+    .assuming(|_| words!("The list does not show learners, so all members are assumed to vote."))
+    .settled_by("ETCDCTL_API=3 etcdctl member list")
+    .open_while(|cluster, _| !cluster.nodes.iter().any(|node| node.learner))
+    .otherwise(with_a_learner);
 
 /// By default, etcd allows one learner.
 fn with_a_learner(cluster: &Cluster, _: &str) -> Vec<Cluster> {
-    let demote = |index: usize| {
-        let mut other = cluster.clone();
-        other.nodes[index].learner = true;
-        other
-    };
+    let demote = |index| cluster.with_nodes(&[index], |node| node.learner = true);
     (0..cluster.nodes.len()).map(demote).collect()
 }

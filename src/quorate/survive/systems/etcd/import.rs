@@ -45,7 +45,9 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let members = members_with_urls(text, report)?;
     let voters = members.iter().filter(|(node, _)| !node.learner);
     hosts::check_voters(voters.filter_map(|(_, urls)| Some(urls.first()?.as_str())), report);
-    members.iter().for_each(|(node, urls)| report.address(&node.name, &urls.join(",")));
+    for (node, urls) in &members {
+        urls.iter().for_each(|url| report.address(&node.name, url));
+    }
     health::check_fsync(text, "unsafe-no-fsync", "", report);
     Ok(Cluster::new(System::Etcd, members.into_iter().map(|(node, _)| node).collect()))
 }
@@ -80,6 +82,7 @@ pub(in crate::survive::systems) fn members_with_urls(
     };
     let mut nodes: Vec<Member> = rows.iter().map(member).collect();
     report.name_nodes(&mut nodes, "etcd");
+    report.original_names(&nodes, rows.iter().map(|(_, row)| row.name));
     for Member { name, .. } in nodes.iter().filter(|node| !node.started && !node.learner) {
         report.notes.push(words!("{name} was added and has not started, but counts as a voter.", name));
     }
@@ -172,7 +175,9 @@ fn rows<'a>(
             }
             lists.is_open = false;
         } else if let Some(row) = v3(line.text).or_else(|| v2(line.text)) {
-            let urls = line.text.split([',', ' ', '\t', '=', '|']).filter(|word| word.contains("://"));
+            // A password may contain any separator, so it is removed first.
+            let urls = line.text.split("://").skip(1);
+            let urls = urls.filter_map(|rest| rest.rsplit('@').next()?.split([',', ' ', '\t', '|']).next());
             lists.push(line, Row { is_below_text, urls: urls.collect(), ..row });
             report.account(line);
             is_below_row = true;

@@ -8,12 +8,11 @@ mod import;
 
 pub(super) use import::members_with_urls;
 
-use super::raft::{Dialect, Raft};
-use super::{Descriptor, raft};
-use crate::scenario::{Refusal, Words, words};
+use super::Descriptor;
+use super::raft::{self, Dialect};
+use crate::scenario::{Words, words};
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
 use crate::survive::model::{Attribute, Cluster};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -22,7 +21,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: facts::ALL,
         health: "etcdctl endpoint health --cluster",
         guide: "https://etcd.io/docs/v3.6/op-guide/recovery/",
-        ..Profile::new("etcd", "etcd", Design::Election, new_rule)
+        ..Profile::new("etcd", "etcd", Design::Election, |cluster| Ok(raft::rule(cluster, DIALECT, None)))
     },
     formats: &[
         Format::new(3, Sign::Object { key: "\"peerURLs\"", test: import::is_json }, import::read),
@@ -43,10 +42,6 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     deployment: super::Deployment { keywords: &["etcd"], commands: &["etcdctl member list"] },
     model: raft::MODEL,
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Raft::new(cluster, DIALECT, None)))
-}
 
 /// A learner rejects client requests (`isRPCSupportedForLearner`).
 const DIALECT: Dialect = Dialect { learners_serve: false, ..Dialect::new(notes) };

@@ -7,10 +7,8 @@ mod run;
 
 use super::Descriptor;
 use crate::quorum::Stake;
-use crate::scenario::Refusal;
+use crate::survive::model::Attribute;
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster};
 use crate::survive::simulation::Model;
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -20,14 +18,10 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         counts: |node| node.started,
         health: "SHOW STATUS LIKE 'wsrep_cluster%'",
         guide: "https://mariadb.com/docs/galera-cluster/high-availability/resetting-the-quorum-cluster-bootstrap",
-        ..Profile::new("galera", "Galera", Design::Peers, new_rule)
+        ..Profile::new("galera", "Galera", Design::Peers, rule::new)
     },
     formats: &[],
     changes: &[],
     deployment: super::Deployment { keywords: &["galera", "xtradb", "pxc"], commands: &[] },
     model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(rule::Galera::new(cluster)))
-}

@@ -3,27 +3,27 @@
 //!
 //! Nodes relay for two others that have lost their link, so a component need not be fully connected.
 
-use crate::scenario::{Words, words};
-use crate::survive::model::damage::{Damage, Places, Weights, each};
+use crate::scenario::{Refusal, Words, words};
+use crate::survive::model::damage::{Damage, Places, Weights};
 use crate::survive::model::finding::{Clause, Finding, Tally, Verdict};
 use crate::survive::model::rule::{Rule, no_voter};
 use crate::survive::model::{Cluster, Member, Step};
 
-pub(super) struct Galera {
+struct Galera {
     weights: Weights,
     nodes: Weights,
     data: Weights,
 }
 
-impl Galera {
-    pub fn new(cluster: &Cluster) -> Self {
-        Self {
-            weights: Weights::new(cluster, Member::weight),
-            nodes: Weights::count(cluster, |_| true),
-            data: Weights::count(cluster, |node| !node.arbiter),
-        }
-    }
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    Ok(Box::new(Galera {
+        weights: Weights::new(cluster, Member::weight),
+        nodes: Weights::count(cluster, |_| true),
+        data: Weights::count(cluster, |node| !node.arbiter),
+    }))
+}
 
+impl Galera {
     /// The weight of the first primary component. A node that never started never joined it.
     fn first(&self) -> Tally {
         let all = self.weights.left(&Damage::default()).all();
@@ -31,28 +31,21 @@ impl Galera {
     }
 }
 
-fn crashed(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "{who} has {have} of the last primary component's {all} votes and needs {need}",
-        who,
-        have,
-        all,
-        need
-    )
+fn crashed(who: Words, tally: Tally) -> Words {
+    tally.words(who, text!("{who} has {have} of the last primary component's {all} votes and needs {need}"))
 }
 
-fn stopped(who: Words, Tally { have, all, need }: Tally) -> Words {
-    if all == 0 {
+fn stopped(who: Words, tally: Tally) -> Words {
+    if tally.all == 0 {
         return words!(
             "All voting nodes have shut down cleanly, so an operator must bootstrap a new primary component"
         );
     }
-    words!(
-        "{who} has {have} of the {all} votes that still count after the clean shutdown and needs {need}",
+    tally.words(
         who,
-        have,
-        all,
-        need
+        text!(
+            "{who} has {have} of the {all} votes that still count after the clean shutdown and needs {need}"
+        ),
     )
 }
 
@@ -81,13 +74,13 @@ impl Rule for Galera {
             is_stretched |= damage.viewpoints(primary).any(|place| relayed(place) != primary);
         }
         let data = self.data.left(&damage).places;
-        match (tally.is_met(), each(primary & data).next()) {
-            (false, _) => Finding::stops(tally, clause),
-            (true, None) => Finding::stops(tally, no_data),
-            (true, Some(_)) if is_stretched => {
+        match tally.is_met() {
+            false => Finding::stops(tally, clause),
+            true if primary & data == 0 => Finding::stops(tally, no_data),
+            true if is_stretched => {
                 Finding { verdict: Verdict::Undetermined, ..Finding::stops(tally, clause) }
             }
-            (true, Some(_)) => Finding::goes_on(tally, clause, primary, data),
+            true => Finding::goes_on(tally, clause, primary, data),
         }
     }
 

@@ -3,10 +3,10 @@
 //! No message quotes a line, because the input has addresses and may have passwords.
 
 use super::{facts, properties};
-use crate::scenario::{Found, Refusal, words};
+use crate::scenario::{Refusal, words};
 use crate::survive::input::lists::Lists;
 use crate::survive::input::settings::refuse;
-use crate::survive::input::source::{Line, lines};
+use crate::survive::input::source::{Line, lines, refuse_line};
 use crate::survive::input::{Report, health, hosts, json, names};
 use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
@@ -35,7 +35,7 @@ const SILENCE_MS_MAX: u64 = 5_000;
 /// The largest node ID that appears in names. Some installers derive larger IDs from addresses.
 pub(in crate::survive) const PUBLIC_ID_MAX: u64 = 9_999;
 
-/// A controller's ID, and its host, which is empty if it is unknown.
+/// A controller's ID, and its host and port, which are empty if they are unknown.
 pub(in crate::survive) type Voter = (u64, String);
 
 /// Whether a text names the controllers.
@@ -53,21 +53,16 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let voters = voters(text, report)?;
     let mut nodes: Vec<_> = voters.iter().map(|(_, host)| Member::new(host)).collect();
     if let Some(line) = lines(text).find(|line| nodes.is_empty() && is_config(line.text)) {
-        return Err(Refusal {
-            found: Found::Value(words!("no list of voters")),
-            ..refuse(line, words!("followed by the output of `kafka-metadata-quorum describe --status`"))
-        });
+        let expected = words!("followed by the output of `kafka-metadata-quorum describe --status`");
+        return Err(refuse_line(line.number, expected, words!("no list of voters")));
     }
     hosts::check_voters(nodes.iter().map(|node| node.name.as_str()), report);
     let are_small = voters.iter().all(|(id, _)| *id <= PUBLIC_ID_MAX);
     names::assign(&mut nodes, |index| {
         format!("controller-{}", if are_small { voters[index].0 } else { index as u64 + 1 })
     });
-    for (node, (id, host)) in nodes.iter_mut().zip(&voters).take(System::KRaft.nodes_max()) {
-        let port = text
-            .rsplit_once(&format!("{id}@{host}:"))
-            .and_then(|(_, rest)| rest.split(|c: char| !c.is_ascii_digit()).next());
-        report.address(&node.name, &port.map_or(host.clone(), |port| format!("{host}:{port}")));
+    for (node, (id, address)) in nodes.iter_mut().zip(&voters).take(System::KRaft.nodes_max()) {
+        report.address(&node.name, address);
         apply_lag(node, *id, report);
     }
     Ok(Cluster::new(System::KRaft, nodes))
@@ -167,10 +162,8 @@ fn ids(voters: &[Voter]) -> BTreeSet<u64> {
 fn with_hosts<'a>(found: &[(Line<'a>, Vec<Voter>)]) -> Lists<'a, Voter> {
     let mut hosts: BTreeMap<_, BTreeMap<u64, String>> = BTreeMap::new();
     for (_, voters) in found {
-        hosts
-            .entry(ids(voters))
-            .or_default()
-            .extend(voters.iter().filter(|(_, host)| !host.is_empty()).cloned());
+        let known = voters.iter().filter(|(_, host)| !host.is_empty());
+        hosts.entry(ids(voters)).or_default().extend(known.cloned());
     }
     let mut lists = Lists::new();
     for (line, voters) in found {
@@ -233,17 +226,17 @@ fn configured(list: &str) -> Option<Vec<Voter>> {
 
 fn voter(word: &str) -> Option<Voter> {
     let (id, address) = word.split_once('@')?;
-    let (host, port) = address.rsplit_once(':').filter(|_| !address.contains('@'))?;
+    let (_, port) = address.rsplit_once(':').filter(|_| !address.contains('@'))?;
     port.parse::<u16>().ok()?;
-    Some((id.parse().ok()?, host.into()))
+    Some((id.parse().ok()?, address.into()))
 }
 
 /// Reads `[1,2,3]`, or since Kafka 3.9 `[{"id": 1, "endpoints": ["CONTROLLER://host:port"]}, …]`.
 fn current(list: &str) -> Option<Vec<Voter>> {
     let list: Value = serde_json::from_str(list).ok()?;
     let read = |item: &Value| {
-        let address = item["endpoints"][0].as_str().and_then(|url| url.split_once("://")?.1.rsplit_once(':'));
-        Some((item.get("id").unwrap_or(item).as_u64()?, address.map_or("", |(host, _)| host).into()))
+        let address = item["endpoints"][0].as_str().and_then(|url| url.split_once("://"));
+        Some((item.get("id").unwrap_or(item).as_u64()?, address.map_or("", |(_, address)| address).into()))
     };
     json::items(&list).iter().map(read).collect::<Option<Vec<_>>>().filter(|voters| !voters.is_empty())
 }

@@ -6,12 +6,11 @@ pub(super) mod facts;
 pub(super) mod import;
 pub(super) mod properties;
 
-use super::raft::{Dialect, Raft};
-use super::{Descriptor, raft};
-use crate::scenario::{Refusal, Words, words};
+use super::Descriptor;
+use super::raft::{self, Dialect};
+use crate::scenario::{Words, words};
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
 use crate::survive::model::{Attribute, Cluster};
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -20,7 +19,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: &[facts::LAGGING],
         health: "kafka-metadata-quorum describe --replication",
         guide: "https://github.com/apache/kafka/blob/trunk/docs/operations/kraft.md",
-        ..Profile::new("kraft", "KRaft", Design::Election, new_rule)
+        ..Profile::new("kraft", "KRaft", Design::Election, |cluster| Ok(raft::rule(cluster, DIALECT, None)))
     },
     formats: &[Format::new(12, Sign::Line(import::is_config), import::read)],
     changes: &["add controller", "remove controller"],
@@ -30,10 +29,6 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     model: raft::MODEL,
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(Raft::new(cluster, DIALECT, None)))
-}
 
 const DIALECT: Dialect = Dialect {
     data_at_risk: || words!("can lose metadata if disks are replaced"),

@@ -1,20 +1,15 @@
 //! What the MongoDB importer may have to assume.
 
 use crate::scenario::words;
-use crate::survive::model::facts::{Fact, UNUSED};
+use crate::survive::model::facts::{Fact, Scope};
 
 pub(super) const ALL: &[Fact] = &[CHANGES_SUCCEEDED, SITE_TAG];
 
-pub(super) const CHANGES_SUCCEEDED: Fact = Fact {
-    id: "changes-succeeded",
-    name: |_| words!("whether the membership changes succeeded"),
-    assumption: |_| words!("Each call that adds or removes a member is assumed to have succeeded."),
-    command: "rs.conf()",
-    ..UNUSED
-};
+pub(super) const CHANGES_SUCCEEDED: Fact =
+    Fact::named("changes-succeeded", |_| words!("whether the membership changes succeeded"))
+        .assuming(|_| words!("Each call that adds or removes a member is assumed to have succeeded."))
+        .settled_by("rs.conf()")
+        .affecting(Scope::Everything);
 
-pub(super) const SITE_TAG: Fact = Fact::new(
-    "site-tag",
-    |_| words!("the sites of the members"),
-    |tag| words!("The `{tag}` tag is assumed to name each member's site.", tag),
-);
+pub(super) const SITE_TAG: Fact = Fact::named("site-tag", |_| words!("the sites of the members"))
+    .assuming(|tag| words!("The `{tag}` tag is assumed to name each member's site.", tag));

@@ -1,9 +1,10 @@
 //! The output of MongoDB's `rs.conf()`: from `mongosh`, from the legacy shell, or as Extended JSON. The argument of
 //! `rs.initiate` is read too, with the members that are added and removed after it.
 
-use super::{facts, shell, status};
+use super::status::{self, is_status};
+use super::{facts, shell};
 use crate::scenario::{Refusal, Words, words};
-use crate::survive::input::json;
+use crate::survive::input::json::{self, shown};
 use crate::survive::input::lists::replaces;
 use crate::survive::input::source::{Line, in_place, line_at, lines, refuse_line, whole};
 use crate::survive::input::{Report, health, hosts, names};
@@ -54,11 +55,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let members = json::items(config.get("members").unwrap_or(config));
     let most = System::MongoDb.nodes_max();
     if !(1..=most).contains(&members.len()) {
-        return Err(json::refuse(
-            "members".into(),
-            words!("a list of 1 to {most} members", most),
-            &config["members"],
-        ));
+        let expected = words!("a list of 1 to {most} members", most);
+        return Err(json::refuse("members".into(), expected, &config["members"]));
     }
     let differs = |range: &&Range<usize>| json::parse(&read(range), 0).ok().as_ref() != Some(&value);
     if let Some(other) = configs.iter().find(differs) {
@@ -67,7 +65,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     report.account_span(session, last.clone());
     let mut set = Vec::new();
     for (index, member) in members.iter().enumerate() {
-        set.push((Listed { text: &text, members, index }.member(report)?, member.clone()));
+        set.push((Listed { text: &text, member, earlier: &members[..index] }.read(report)?, member.clone()));
     }
     change(&mut set, session, last.end, report)?;
     let (mut nodes, members): (Vec<Member>, Vec<Value>) = set.into_iter().unzip();
@@ -81,18 +79,13 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         health::check_fsync(session, name, value, report);
     }
     let settings = &config["settings"];
-    let default_w = &settings["getLastErrorDefaults"]["w"];
+    let modes = settings["getLastErrorModes"].as_object();
+    let w = &settings["getLastErrorDefaults"]["w"];
     for (key, is_set) in [
         ("chainingAllowed", settings["chainingAllowed"] == false),
         ("protocolVersion", number(&config["protocolVersion"]) == Some(0.0)),
-        (
-            "getLastErrorModes",
-            settings["getLastErrorModes"].as_object().is_some_and(|modes| !modes.is_empty()),
-        ),
-        (
-            "getLastErrorDefaults",
-            !default_w.is_null() && default_w != "majority" && number(default_w) != Some(1.0),
-        ),
+        ("getLastErrorModes", modes.is_some_and(|modes| !modes.is_empty())),
+        ("getLastErrorDefaults", !w.is_null() && w != "majority" && number(w) != Some(1.0)),
     ] {
         if let Some(at) = places(&text, key).next().filter(|_| is_set) {
             report.not_modelled(Line { number: line_at(&text, at), text: key }, &UNUSED, key);
@@ -105,7 +98,6 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
 
 /// Where a session has the output of `rs.status()`, and where it has configurations.
 fn objects(text: &str, report: &mut Report) -> (Vec<Range<usize>>, Vec<Range<usize>>) {
-    let is_status = |value: &str| places(value, "stateStr").next().is_some();
     let (mut found, mut end) = (Vec::new(), 0);
     while let Some(start) = text[end..].find(['{', '[']).map(|at| end + at) {
         // The brackets of a prompt open no list.
@@ -152,10 +144,8 @@ fn change(
         let mut is_other = code.contains("rs.reconfig")
             || code.contains(".members") && code.contains(['=', '(']) && !code.contains("rs.");
         for (at, _) in code.match_indices("rs.") {
-            let name = ["addArb", "add", "remove"]
-                .into_iter()
-                .find(|name| code[at + 3..].starts_with(&format!("{name}(")));
-            let Some(name) = name else { continue };
+            let is_called = |name: &&str| code[at..].starts_with(&format!("rs.{name}("));
+            let Some(name) = ["addArb", "add", "remove"].into_iter().find(is_called) else { continue };
             let argument = start + at + name.len() + "rs.(".len();
             calls += 1;
             match calls <= CHANGES_MAX && call(set, name, text, argument, report)? {
@@ -191,12 +181,8 @@ fn call(
             if name == "addArb" || text[at + length..].trim_start_matches([',', ' ']).starts_with("true") {
                 member["arbiterOnly"] = true.into();
             }
-            let listed = Listed {
-                text: &in_place(text, at, &argument),
-                members: std::slice::from_ref(&member),
-                index: 0,
-            };
-            set.push((listed.member(report)?, member));
+            let listed = Listed { text: &in_place(text, at, &argument), member: &member, earlier: &[] };
+            set.push((listed.read(report)?, member));
         }
         _ => return Ok(false),
     }
@@ -212,49 +198,41 @@ pub(super) fn plain(host: &str) -> String {
 /// A member in the list, with the text from which its lines are found.
 struct Listed<'a> {
     text: &'a str,
-    members: &'a [Value],
-    index: usize,
+    member: &'a Value,
+    earlier: &'a [Value],
 }
 
 impl Listed<'_> {
-    fn member(&self, report: &mut Report) -> Result<Member, Refusal> {
-        let host = &self.members[self.index]["host"];
-        let refuse = || json::refuse(format!("members[{}].host", self.index), words!("a string"), host);
+    fn read(&self, report: &mut Report) -> Result<Member, Refusal> {
+        let host = &self.member["host"];
+        let refuse =
+            || json::refuse(format!("members[{}].host", self.earlier.len()), words!("a string"), host);
         let mut node = Member::new(host.as_str().ok_or_else(refuse)?);
-        let is_vote = |votes: &f64| [0.0, 1.0].contains(votes);
-        let votes = self.field("votes", |value| number(value).filter(is_vote), || words!("0 or 1"))?;
-        let is_priority = |priority: &f64| (0.0..=1000.0).contains(priority);
-        let priority = self.field(
-            "priority",
-            |value| number(value).filter(is_priority),
-            || words!("a number from 0 to 1000"),
-        )?;
+        let vote = |value: &Value| number(value).filter(|votes| [0.0, 1.0].contains(votes));
+        node.learner = self.field("votes", vote, words!("0 or 1"))? == Some(0.0);
+        let in_range = |value: &Value| number(value).filter(|own| (0.0..=1000.0).contains(own));
+        let priority = self.field("priority", in_range, words!("a number from 0 to 1000"))?;
         node.arbiter = self.flag("arbiterOnly")?;
-        node.learner = votes == Some(0.0);
         let mut is_delayed = false;
         for key in ["secondaryDelaySecs", "slaveDelay"] {
-            if self.field(key, number, || words!("a number"))?.is_some_and(|delay| delay > 0.0) {
+            if self.field(key, number, words!("a number"))? > Some(0.0) {
                 is_delayed = true;
                 if !node.learner {
                     // A majority write that needs this member waits for the delay.
-                    report.not_modelled(Line { number: self.line(key), text: key }, &UNUSED, key);
+                    report.not_modelled(self.line(key), &UNUSED, key);
                 }
             }
         }
         if self.flag("newlyAdded")? {
-            report.not_modelled(Line { number: self.line("newlyAdded"), text: "" }, &UNUSED, "newlyAdded");
+            report.not_modelled(self.line("newlyAdded"), &UNUSED, "newlyAdded");
         }
-        let keys = self.members[self.index].as_object().into_iter().flat_map(|member| member.keys());
+        let keys = self.member.as_object().into_iter().flat_map(|member| member.keys());
         let unknown: Vec<_> = keys.filter(|key| !FIELDS.contains(&key.as_str())).collect();
         if unknown.len() > UNKNOWN_MAX {
             let expected = words!("a member with at most {UNKNOWN_MAX} unknown fields", UNKNOWN_MAX);
-            return Err(refuse_line(
-                self.line("host"),
-                expected,
-                words!("a member with {count}", count = unknown.len()),
-            ));
+            return Err(self.line("host").refuse(expected));
         }
-        unknown.iter().for_each(|key| report.flag(Line { number: self.line(key), text: key }));
+        unknown.iter().for_each(|key| report.flag(self.line(key)));
         // None of these can be primary, whatever its priority: old versions print 1 for an arbiter.
         let is_passive = self.flag("hidden")? || node.arbiter || node.learner || is_delayed;
         node.priority = if is_passive { 0.0 } else { priority.unwrap_or(1.0) };
@@ -263,24 +241,19 @@ impl Listed<'_> {
 
     fn flag(&self, key: &str) -> Result<bool, Refusal> {
         let read = |value: &Value| value.as_bool().or_else(|| number(value).map(|number| number != 0.0));
-        Ok(self.field(key, read, || words!("true or false"))? == Some(true))
+        Ok(self.field(key, read, words!("true or false"))? == Some(true))
     }
 
-    fn field<T>(
-        &self,
-        key: &str,
-        read: impl Fn(&Value) -> Option<T>,
-        kind: fn() -> Words,
-    ) -> Result<Option<T>, Refusal> {
-        let Some(value) = self.members[self.index].get(key) else { return Ok(None) };
-        let expected = || words!("`{key}` set to {kind}", key, kind = kind());
-        read(value).map(Some).ok_or_else(|| refuse_line(self.line(key), expected(), json::shown(value)))
+    fn field<T>(&self, key: &str, read: fn(&Value) -> Option<T>, kind: Words) -> Result<Option<T>, Refusal> {
+        let Some(value) = self.member.get(key) else { return Ok(None) };
+        let expected = || words!("`{key}` set to {kind}", key, kind);
+        read(value).map(Some).ok_or_else(|| refuse_line(self.line(key).number, expected(), shown(value)))
     }
 
     /// The line of one of this member's fields.
-    fn line(&self, key: &str) -> usize {
-        let earlier = self.members[..self.index].iter().filter(|member| member.get(key).is_some()).count();
-        line_at(self.text, places(self.text, key).nth(earlier).unwrap_or(0))
+    fn line(&self, key: &str) -> Line<'_> {
+        let earlier = self.earlier.iter().filter(|member| member.get(key).is_some()).count();
+        Line { number: line_at(self.text, places(self.text, key).nth(earlier).unwrap_or(0)), text: "" }
     }
 }
 

@@ -10,12 +10,10 @@ mod shell;
 mod status;
 
 use super::Descriptor;
-use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster, OptionKind};
+use crate::survive::model::{Attribute, OptionKind};
 use crate::survive::simulation::Model;
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -29,7 +27,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: facts::ALL,
         health: "rs.status()",
         guide: "https://www.mongodb.com/docs/manual/tutorial/reconfigure-replica-set-with-unavailable-members/",
-        ..Profile::new("mongodb", "MongoDB", Design::Election, new_rule)
+        ..Profile::new("mongodb", "MongoDB", Design::Election, rule::new)
     },
     formats: &[Format::new(4, Sign::Object { key: "arbiterOnly", test: import::is_object }, import::read)],
     changes: &["defaultwriteconcern", "replsetreconfig"],
@@ -39,7 +37,3 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     model: Model { caveat: run::caveat, relays: true, ..Model::new(run::of) },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(rule::MongoDb::new(cluster)?))
-}

@@ -4,18 +4,19 @@
 //! A candidate must itself reach its voters. A primary's writes travel further, as secondaries replicate from each other
 //! by default, but not through an arbiter. Their progress comes back the same way, and keeps the primary in office.
 
-use crate::scenario::{Place, Refusal, Words, words};
+use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::check::{refusal, wrong_nodes};
-use crate::survive::model::damage::{Damage, Weights, each};
+use crate::survive::model::damage::{Damage, Weights, each, such};
 use crate::survive::model::durability::Remedy;
 use crate::survive::model::finding::{Finding, Tally, Verdict, votes};
+use crate::survive::model::options::Options;
 use crate::survive::model::rule::{Rule, led, no_voter};
-use crate::survive::model::{Cluster, Member, Step};
+use crate::survive::model::{Cluster, Member, Step, phrases};
 
 /// The most voters that MongoDB allows.
 pub(in crate::survive) const VOTERS_MAX: usize = 7;
 
-pub(super) struct MongoDb {
+struct MongoDb {
     votes: Weights,
     /// The voters with data.
     writable: Weights,
@@ -29,41 +30,42 @@ pub(super) struct MongoDb {
     assumes_majority: bool,
 }
 
-impl MongoDb {
-    pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
-        if let Some(index) = cluster.nodes.iter().position(|node| node.arbiter && node.weight() == 0) {
-            return Err(refusal(&format!("nodes[{index}].votes"), 0, words!("1 for an arbiter")));
-        }
-        let waits = match cluster.options.get("w") {
-            Some(w) if w.as_u64() == Some(1) => false,
-            Some(w) => Place::named("options.w", w).choice(&["majority", "1"])? == 0,
-            None => true,
-        };
-        let is_voter = |node: &Member| node.weight() > 0 && cluster.system.counts(node);
-        let set = Self {
-            votes: Weights::count(cluster, is_voter),
-            writable: Weights::count(cluster, |node| is_voter(node) && !node.arbiter),
-            electable: Weights::count(cluster, Member::can_lead),
-            data: Weights::count(cluster, |node| !node.arbiter),
-            candidates: (cluster.nodes.iter().enumerate())
-                .filter(|(_, node)| node.started && node.can_lead())
-                .map(|(index, node)| (index, node.place(), node.priority))
-                .collect(),
-            waits,
-            assumes_majority: !cluster.options.contains_key("w"),
-        };
-        let voters = cluster.nodes.iter().filter(|node| node.weight() > 0).count();
-        if voters > VOTERS_MAX {
-            let expected =
-                words!("a list with at most {VOTERS_MAX} voters, which is MongoDB's limit", VOTERS_MAX);
-            return Err(wrong_nodes(expected, voters));
-        }
-        if set.electable.total == 0 {
-            return Err(wrong_nodes(words!("a list with at least 1 member that can be primary"), 0));
-        }
-        Ok(set)
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    if let Some(index) = cluster.nodes.iter().position(|node| node.arbiter && node.weight() == 0) {
+        return Err(refusal(&format!("nodes[{index}].votes"), 0, words!("1 for an arbiter")));
     }
+    let waits = !writes_alone(cluster) && Options(cluster).choice("w")? == "majority";
+    let is_voter = |node: &Member| node.weight() > 0 && cluster.system.counts(node);
+    let set = MongoDb {
+        votes: Weights::count(cluster, is_voter),
+        writable: Weights::count(cluster, |node| is_voter(node) && !node.arbiter),
+        electable: Weights::count(cluster, Member::can_lead),
+        data: Weights::count(cluster, |node| !node.arbiter),
+        candidates: (cluster.nodes.iter().enumerate())
+            .filter(|(_, node)| node.started && node.can_lead())
+            .map(|(index, node)| (index, node.place(), node.priority))
+            .collect(),
+        waits,
+        assumes_majority: !cluster.options.contains_key("w"),
+    };
+    let voters = cluster.nodes.iter().filter(|node| node.weight() > 0).count();
+    if voters > VOTERS_MAX {
+        let expected =
+            words!("a list with at most {VOTERS_MAX} voters, which is MongoDB's limit", VOTERS_MAX);
+        return Err(wrong_nodes(expected, voters));
+    }
+    if set.electable.total == 0 {
+        return Err(wrong_nodes(words!("a list with at least 1 member that can be primary"), 0));
+    }
+    Ok(Box::new(set))
+}
 
+/// Whether writes need only the primary.
+pub(super) fn writes_alone(cluster: &Cluster) -> bool {
+    cluster.options.get("w").is_some_and(|w| *w == 1 || w == "1")
+}
+
+impl MongoDb {
     const fn majority(&self) -> u128 {
         self.votes.total / 2 + 1
     }
@@ -73,13 +75,10 @@ impl MongoDb {
     }
 }
 
-fn with_data(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "{who} has {have} of {all} data-bearing voters and needs {need} for a majority write",
+fn with_data(who: Words, tally: Tally) -> Words {
+    tally.words(
         who,
-        have,
-        all,
-        need
+        text!("{who} has {have} of {all} data-bearing voters and needs {need} for a majority write"),
     )
 }
 
@@ -118,11 +117,10 @@ impl Rule for MongoDb {
         } else if !self.waits {
             return finding;
         }
-        let primaries = each(candidates).filter(|place| elected(damage.reach(*place)).is_met());
-        let stuck = primaries.clone().filter(|place| !confirmed(*place).is_met());
-        let Some(place) = stuck.max_by_key(|place| confirmed(*place).have) else { return finding };
-        let able =
-            primaries.filter(|place| confirmed(*place).is_met()).fold(0, |able, place| able | 1 << place);
+        let primaries = such(candidates, |place| elected(damage.reach(place)).is_met());
+        let able = such(primaries, |place| confirmed(place).is_met());
+        let stuck = each(primaries & !able).max_by_key(|place| confirmed(*place).have);
+        let Some(place) = stuck else { return finding };
         Finding {
             verdict: if able == 0 { Verdict::ElectsOnly } else { Verdict::WritesDepend },
             tally: confirmed(place),
@@ -172,20 +170,13 @@ impl Rule for MongoDb {
             return no_voter();
         }
         let (need, all) = (self.majority(), self.votes.total);
-        if !self.waits {
-            return words!(
-                "MongoDB needs {need} of {all} votes to elect a primary. A write with w: 1 needs only the primary.",
-                need,
-                all
-            );
-        }
-        words!(
-            "MongoDB needs {need} of {all} votes to elect a primary. A majority write needs {writes} of {data} data-bearing voters.",
-            need,
-            all,
-            writes = self.write_majority(),
-            data = self.writable.total
-        )
+        let election = words!("MongoDB needs {need} of {all} votes to elect a primary.", need, all);
+        let (need, all) = (self.write_majority(), self.writable.total);
+        let write = match self.waits {
+            true => words!("A majority write needs {need} of {all} data-bearing voters.", need, all),
+            false => words!("A write with w: 1 needs only the primary."),
+        };
+        phrases::then(election, write)
     }
 
     fn notes(&self, _: &Cluster) -> Vec<Words> {

@@ -1,5 +1,6 @@
 //! Simulates MongoDB with Raft.
 
+use super::rule::writes_alone;
 use crate::scenario::{Scenario, Words, words};
 use crate::survive::model::{Answer, Cluster, Step};
 use crate::survive::simulation::{Cast, has_cut, priorities, stakes, voting};
@@ -18,11 +19,6 @@ pub(super) fn of(
         run.thresholds[1] = 1;
     }
     Ok(run)
-}
-
-/// Whether MongoDB's writes need only the primary.
-fn writes_alone(cluster: &Cluster) -> bool {
-    cluster.options.get("w").is_some_and(|w| *w == 1 || w == "1")
 }
 
 pub(super) fn caveat(cluster: &Cluster, run: &Scenario, _: &[Step]) -> Option<Words> {

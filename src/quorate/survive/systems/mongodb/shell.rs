@@ -28,10 +28,7 @@ pub(super) fn to_json(text: &str) -> (String, usize) {
             }
         } else if is_word(c) && next.starts_with('(') {
             let (call, after) = next.split_at(next.find([')', '\n']).unwrap_or(next.len()));
-            push_text(
-                &mut out,
-                call[1..].trim_matches(|c| c == ' ' || closing_quote(c).is_some() || matches!(c, '’' | '”')),
-            );
+            push_text(&mut out, call[1..].trim_matches([' ', '\'', '"', '`', '‘', '’', '“', '”']));
             rest = after.strip_prefix(')').unwrap_or(after);
         } else if is_word(c) && (next.starts_with(':') || matches!(token, "Object" | "undefined")) {
             push_text(&mut out, token);

@@ -14,6 +14,15 @@ use std::ops::Range;
 /// The lag above which a secondary is stale. An idle primary writes only every 10 s.
 const LAG_SECONDS_MAX: f64 = 60.0;
 
+const HEALTHY: [&str; 3] = ["PRIMARY", "SECONDARY", "ARBITER"];
+
+/// Whether a value is a status, or a projection of its members, which may rename `stateStr`.
+pub(super) fn is_status(value: &str) -> bool {
+    let has = |key| places(value, key).next().is_some();
+    let has_state = || HEALTHY.iter().chain(&["not reachable"]).any(|state| value.contains(state));
+    has("stateStr") || value.starts_with('[') && has("name") && !has("host") && has_state()
+}
+
 /// Marks the nodes that any status shows as down or stale. `configs` has each node's entry in `rs.conf()`.
 pub(super) fn read(
     text: &str,
@@ -38,7 +47,8 @@ pub(super) fn read(
             let index = configs.iter().position(|own| own["host"].as_str().map(plain) == name);
             let delay =
                 ["secondaryDelaySecs", "slaveDelay"].iter().find_map(|key| number(&configs[index?][key]));
-            let is_healthy = matches!(member["stateStr"].as_str(), Some("PRIMARY" | "SECONDARY" | "ARBITER"))
+            let is = |state: &str| member.as_object().is_some_and(|own| own.values().any(|own| own == state));
+            let is_healthy = HEALTHY.into_iter().any(is)
                 && number(&member["health"]) != Some(0.0)
                 && optime(member).is_none_or(|own| newest - own <= LAG_SECONDS_MAX + delay.unwrap_or(0.0));
             match (index, is_healthy) {
@@ -48,12 +58,17 @@ pub(super) fn read(
                 // The status may be that of another configuration.
                 (_, true) => report.flag(Line { number: first, text: "" }),
             }
-            primaries.extend((member["stateStr"] == "PRIMARY").then_some((line, name)));
+            primaries.extend(is("PRIMARY").then_some((line, name)));
         }
         let votes = |is_up| nodes.iter().filter(|own| own.started == is_up && !own.learner).count();
         if primaries.is_empty() && members.len() == nodes.len() && votes(true) > votes(false) {
             return Err(degraded(first));
         }
+    }
+    // A reply to `hello` names the primary too.
+    for at in places(text, "primary").filter(|_| text.contains("setName")).take(System::MongoDb.nodes_max()) {
+        let value = text[at..].split_once(':').and_then(|(_, rest)| rest.split(['"', '\'']).nth(1));
+        primaries.push((line_at(text, at), value.map(plain)));
     }
     check_one_leader(&primaries)
 }

@@ -11,7 +11,7 @@
 crate::model::translations!(crate::survive::systems::raft);
 
 use crate::scenario::{Words, words};
-use crate::survive::model::damage::{Damage, Places, Weights, each};
+use crate::survive::model::damage::{Damage, Places, Weights, each, such};
 use crate::survive::model::finding::{Finding, Tally, Verdict, votes};
 use crate::survive::model::rule::{Rule, led, loses_if_forced, no_voter};
 use crate::survive::model::{Cluster, Loss, Step, System};
@@ -36,7 +36,7 @@ impl Dialect {
 
 pub(super) const MODEL: Model = Model::new(|cluster, _, _, _| voting("raft", &stakes(cluster)));
 
-pub(super) struct Raft {
+struct Raft {
     dialect: Dialect,
     system: System,
     votes: Weights,
@@ -44,20 +44,19 @@ pub(super) struct Raft {
     servers: Weights,
     /// The fewest voters that an autopilot leaves, if there is one.
     min_quorum: Option<u128>,
+    /// The voters that count as down. They may only lag, in which case an autopilot keeps them.
+    stale: u128,
+}
+
+pub(super) fn rule(cluster: &Cluster, dialect: Dialect, min_quorum: Option<u128>) -> Box<dyn Rule> {
+    let system = cluster.system;
+    let votes = Weights::new(cluster, |node| if system.counts(node) { node.weight() } else { 0 });
+    let servers = Weights::count(cluster, |node| !node.learner || dialect.learners_serve);
+    let stale = votes.total - votes.left(&Damage::default()).all();
+    Box::new(Raft { dialect, system, votes, servers, min_quorum, stale })
 }
 
 impl Raft {
-    pub fn new(cluster: &Cluster, dialect: Dialect, min_quorum: Option<u128>) -> Self {
-        let system = cluster.system;
-        Self {
-            system,
-            votes: Weights::new(cluster, |node| if system.counts(node) { node.weight() } else { 0 }),
-            servers: Weights::count(cluster, |node| !node.learner || dialect.learners_serve),
-            min_quorum,
-            dialect,
-        }
-    }
-
     /// The number of voters after these steps, and the places at which any of them may be up.
     fn voters(&self, steps: &[Step]) -> (u128, Places) {
         let (mut count, mut places, mut damage) = (self.votes.total, Places::MAX, Damage::default());
@@ -69,7 +68,7 @@ impl Raft {
                 |place: &usize| Tally::majority(left.sum(damage.reach(*place) & places), count).is_met();
             let Some(leader) = each(left.places & places).find(leads) else { break };
             places &= damage.component(leader, self.servers.left(&damage).places);
-            count = left.sum(places).max(least.min(count));
+            count = (left.sum(places) + self.stale).max(least.min(count));
         }
         (count, places)
     }
@@ -81,16 +80,15 @@ impl Rule for Raft {
         let (count, places) = self.voters(&steps[..steps.len().saturating_sub(1)]);
         let (left, live) = (self.votes.left(&damage), self.servers.left(&damage).places);
         let tally = |reach| Tally::majority(left.sum(reach & places), count);
-        let finding = led(&damage, left.places & places, live, votes, tally);
+        let voters = left.places & places;
+        let finding = led(&damage, voters, live, votes, tally);
         let cuts = |step: &Step| step.losses.iter().any(|loss| matches!(loss, Loss::Link(..)));
         let Some(cut) = steps.iter().position(cuts).filter(|_| finding.verdict != Verdict::Stops) else {
             return finding;
         };
-        let able = each(left.places & places).filter(|place| tally(damage.reach(*place)).is_met());
-        let able = able.fold(0, |able, place| able | 1 << place);
+        let able = such(voters, |place| tally(damage.reach(place)).is_met());
         let may_lose_leader = || self.votes.left(&Damage::of(&steps[..cut])).all() > left.all();
-        match each(left.places & places & !able).next().filter(|_| !tally(able).is_met() && may_lose_leader())
-        {
+        match each(voters & !able).next().filter(|_| !tally(able).is_met() && may_lose_leader()) {
             Some(place) => Finding::election_depends(tally(damage.reach(place)), votes, able, place),
             None => finding,
         }

@@ -28,17 +28,9 @@ impl Property<'_> {
 
     /// Whether this looks as if it described the ensemble, and is not read, or not to its end.
     fn is_stray(&self) -> bool {
-        let is_port = |word: &str| word.parse::<u16>().is_ok();
-        let has_ports = |text: &str| {
-            let parts: Vec<&str> = text.split([':', ';', ',', ' ']).collect();
-            text.contains(":2888")
-                || parts.windows(2).any(|pair| pair.iter().all(|part| part.len() > 3 && is_port(part)))
-        };
         if self.is_numbered() {
-            return self
-                .value
-                .split_once(';')
-                .is_some_and(|(_, client)| uncommented(client).split_whitespace().count() > 1);
+            let (_, client) = self.value.split_once(';').unwrap_or_default();
+            return uncommented(client).split_whitespace().count() > 1;
         }
         let key = self.key.to_ascii_lowercase();
         let is_misspelt = NUMBERED.iter().any(|prefix| key.starts_with(prefix.trim_end_matches('.')))
@@ -47,7 +39,10 @@ impl Property<'_> {
         let is_hidden = ["oraclePath", "dynamicConfigFile", "peerType=observer", "readonlymode.enabled=true"]
             .iter()
             .any(|setting| self.line.text.find(setting).is_some_and(|at| at > 0));
-        is_misspelt || is_hidden || self.line.text.contains("reconfig -") || has_ports(&self.value)
+        let is_port = |word: &&str| word.len() > 3 && word.parse::<u16>().is_ok();
+        let parts: Vec<&str> = self.value.split([':', ';', ',', ' ']).collect();
+        let has_ports = self.value.contains(":2888") || parts.windows(2).any(|pair| pair.iter().all(is_port));
+        is_misspelt || is_hidden || has_ports || self.line.text.contains("reconfig -")
     }
 }
 
@@ -106,19 +101,16 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let (groups, weights) =
         (numbered(&properties, "group.", report)?, numbered(&properties, "weight.", report)?);
     weigh(&mut nodes, &groups, &weights)?;
-    if !(groups.is_empty() && weights.is_empty())
-        && let Some((_, alone)) = servers
-            .iter()
-            .find(|(id, _)| nodes.get(id).is_some_and(|node| !node.learner && node.group.is_none()))
-    {
-        return Err(alone.line.refuse(words!(
-            "a server that belongs to a `group.N`, because the file uses groups or weights"
-        )));
+    let ungrouped = servers.iter().find(|(id, _)| !nodes[id].learner && nodes[id].group.is_none());
+    if let Some((_, server)) = ungrouped.filter(|_| !groups.is_empty() || !weights.is_empty()) {
+        let expected =
+            words!("a server that belongs to a `group.N`, because the file uses groups or weights");
+        return Err(server.line.refuse(expected));
     }
     let (ids, mut nodes): (Vec<u64>, Vec<Member>) = nodes.into_iter().unzip();
     let voters = || nodes.iter().filter(|node| !node.learner).map(|node| node.name.trim_start_matches('['));
     hosts::check_voters(voters(), report);
-    super::status::check(text, voters().count(), report)?;
+    super::status::check(text, voters().count(), nodes.len(), report)?;
     let addresses: Vec<_> = nodes.iter().map(|node| node.name.clone()).collect();
     // Some installers make a server's id from its address.
     let are_small = ids.iter().all(|&id| id <= 255);
@@ -139,12 +131,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
 pub(in crate::survive::systems) fn voter_hosts(text: &str, report: &mut Report) -> Vec<String> {
     let mut servers = BTreeMap::new();
     for own in last_file(properties(text, report), report) {
-        let is_used = match own
-            .key
-            .strip_prefix("server.")
-            .and_then(|id| id.parse::<u64>().ok())
-            .zip(server(&own).ok())
-        {
+        let id = own.key.strip_prefix("server.").and_then(|id| id.parse::<u64>().ok());
+        let is_used = match id.zip(server(&own).ok()) {
             Some((id, node)) => *servers.entry(id).or_insert_with(|| node.clone()) == node,
             None => !own.is_numbered() && !["oraclePath", "dynamicConfigFile"].contains(&own.key.as_str()),
         };
@@ -313,22 +301,17 @@ fn pieces(line: &str) -> Vec<&str> {
     const BETWEEN: [char; 7] = [' ', '\t', ',', ';', '"', '\'', ']'];
     let is_key = |at: &usize| {
         let rest = NUMBERED.iter().find_map(|prefix| line[*at..].strip_prefix(prefix));
-        let is_set = |rest: &str| {
-            rest.trim_start_matches(|c: char| c.is_ascii_digit())
-                .strip_prefix('=')
-                .is_some_and(|value| value.len() + 1 < rest.len())
-        };
-        rest.is_some_and(is_set) && line[..*at].ends_with(|c| BETWEEN.contains(&c) || matches!(c, '=' | ':'))
+        let digits = rest.map_or(0, |rest| rest.bytes().take_while(u8::is_ascii_digit).count());
+        let is_set = digits > 0 && rest.is_some_and(|rest| rest[digits..].starts_with('='));
+        is_set && line[..*at].ends_with(|c| BETWEEN.contains(&c) || matches!(c, '=' | ':'))
     };
     let starts = uncommented(line).char_indices().map(|(at, _)| at).filter(is_key);
     let cuts: Vec<usize> = [0].into_iter().chain(starts).chain([line.len()]).collect();
-    match cuts.len() {
-        2 => vec![line],
-        _ => cuts
-            .windows(2)
-            .map(|cut| uncommented(&line[cut[0]..cut[1]]).trim_end_matches(BETWEEN).trim_start_matches("- "))
-            .collect(),
+    if cuts.len() == 2 {
+        return vec![line];
     }
+    let pieces = cuts.windows(2).map(|cut| uncommented(&line[cut[0]..cut[1]]));
+    pieces.map(|piece| piece.trim_end_matches(BETWEEN).trim_start_matches("- ")).collect()
 }
 
 /// Splits a line at `=`, `:` or white space.

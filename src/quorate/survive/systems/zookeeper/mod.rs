@@ -10,11 +10,9 @@ mod status;
 
 use super::Descriptor;
 use crate::quorum::Stake;
-use crate::scenario::Refusal;
 use crate::survive::input::{Format, Sign};
+use crate::survive::model::Attribute;
 use crate::survive::model::profile::{Design, Profile};
-use crate::survive::model::rule::Rule;
-use crate::survive::model::{Attribute, Cluster};
 use crate::survive::simulation::Model;
 
 pub(super) const DESCRIPTOR: Descriptor = Descriptor {
@@ -24,14 +22,10 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
         facts: facts::ALL,
         health: "echo mntr | nc LEADER 2181",
         guide: "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html",
-        ..Profile::new("zookeeper", "ZooKeeper", Design::Election, new_rule)
+        ..Profile::new("zookeeper", "ZooKeeper", Design::Election, rule::new)
     },
     formats: &[Format::new(13, Sign::Line(import::is_config), import::read)],
     changes: &[],
     deployment: super::Deployment { keywords: &["zookeeper", "ticktime"], commands: &["zkCli.sh config"] },
     model: Model { cast: run::cast, ..Model::new(run::of) },
 };
-
-fn new_rule(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
-    Ok(Box::new(rule::ZooKeeper::new(cluster)?))
-}

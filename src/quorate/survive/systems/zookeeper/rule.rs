@@ -4,35 +4,35 @@
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::check::missing;
-use crate::survive::model::damage::{Damage, Left, Places, Weights, each};
+use crate::survive::model::damage::{Damage, Left, Places, Weights, each, such};
 use crate::survive::model::finding::{Clause, Finding, Tally, Verdict, votes};
 use crate::survive::model::rule::{Rule, led};
 use crate::survive::model::{Cluster, Member, Step};
 use std::collections::BTreeSet;
 
-pub(super) struct ZooKeeper {
+struct ZooKeeper {
     /// The groups that have any weight; the others do not count.
     groups: Vec<Weights>,
     voters: Weights,
     nodes: Weights,
 }
 
-impl ZooKeeper {
-    pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
-        let ungrouped = cluster.nodes.iter().position(|node| !node.learner && node.group.is_none());
-        if let Some(index) = ungrouped.filter(|_| cluster.nodes.iter().any(|node| node.group.is_some())) {
-            let expected = words!("a number, because other nodes have a group");
-            return Err(missing(format!("nodes[{index}].group"), expected));
-        }
-        let ids: BTreeSet<_> = cluster.nodes.iter().map(|node| node.group).collect();
-        let group = |id| Weights::new(cluster, |node| if node.group == id { node.weight() } else { 0 });
-        Ok(Self {
-            groups: ids.into_iter().map(group).filter(|group| group.total > 0).collect(),
-            voters: Weights::count(cluster, Member::can_lead),
-            nodes: Weights::count(cluster, |_| true),
-        })
+pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
+    let ungrouped = cluster.nodes.iter().position(|node| !node.learner && node.group.is_none());
+    if let Some(index) = ungrouped.filter(|_| cluster.nodes.iter().any(|node| node.group.is_some())) {
+        let expected = words!("a number, because other nodes have a group");
+        return Err(missing(format!("nodes[{index}].group"), expected));
     }
+    let ids: BTreeSet<_> = cluster.nodes.iter().map(|node| node.group).collect();
+    let group = |id| Weights::new(cluster, |node| if node.group == id { node.weight() } else { 0 });
+    Ok(Box::new(ZooKeeper {
+        groups: ids.into_iter().map(group).filter(|group| group.total > 0).collect(),
+        voters: Weights::count(cluster, Member::can_lead),
+        nodes: Weights::count(cluster, |_| true),
+    }))
+}
 
+impl ZooKeeper {
     fn tally(&self, left: &[Left], reach: Places) -> Tally {
         let groups = self.groups.iter().zip(left);
         let mut groups = groups.map(|(group, left)| Tally::majority(left.sum(reach), group.total));
@@ -43,14 +43,8 @@ impl ZooKeeper {
     }
 }
 
-fn groups(who: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "{who} has a majority in {have} of {all} groups and needs a majority in {need}",
-        who,
-        have,
-        all,
-        need
-    )
+fn groups(who: Words, tally: Tally) -> Words {
+    tally.words(who, text!("{who} has a majority in {have} of {all} groups and needs a majority in {need}"))
 }
 
 impl Rule for ZooKeeper {
@@ -65,24 +59,14 @@ impl Rule for ZooKeeper {
         }
         // Voters pass on the best candidate that they have heard of, whether or not it reaches a quorum.
         let tally = |place| self.tally(&left, damage.reach(place));
-        let able =
-            each(voters).filter(|place| tally(*place).is_met()).fold(0, |able, place| able | 1 << place);
+        let able = such(voters, |place| tally(place).is_met());
         let heard = each(able).next().map_or(0, |place| damage.component(place, voters));
-        each(heard & !able)
-            .next()
-            .map_or(finding, |place| Finding::election_depends(tally(place), clause, able, place))
+        let Some(place) = each(heard & !able).next() else { return finding };
+        Finding::election_depends(tally(place), clause, able, place)
     }
 
     fn worst_orders(&self) -> Vec<Vec<usize>> {
-        let breaking = |group: &Weights| {
-            let mut tally = Tally::majority(group.left(&Damage::default()).all(), group.total);
-            let is_needed = |node: &usize| {
-                let was_met = tally.is_met();
-                tally.have -= group.of(*node);
-                was_met
-            };
-            group.heaviest().into_iter().take_while(is_needed).collect::<Vec<_>>()
-        };
+        let breaking = |group: &Weights| group.breaking(Tally::majority(0, group.total).need);
         let mut groups: Vec<Vec<usize>> = self.groups.iter().map(breaking).collect();
         groups.sort_by_key(Vec::len);
         vec![groups.concat()]

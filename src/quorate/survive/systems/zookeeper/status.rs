@@ -1,9 +1,9 @@
 //! The output of `mntr`, `srvr` and `zkServer.sh status`. It names no servers, so a degraded ensemble is rejected.
 
-use crate::scenario::Refusal;
+use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
 use crate::survive::input::health::{check_one_leader, degraded};
-use crate::survive::input::source::lines;
+use crate::survive::input::source::{Line, lines, refuse_line};
 
 const FAILURES: [&str; 4] =
     ["not currently serving", "Error contacting service", "Connection refused", "Cannot open channel"];
@@ -15,11 +15,22 @@ const STARTS: [&str; 14] = [
     "Received:", "Sent:", "Connections:", "Outstanding:", "Zxid:", "Node count:", "Proposal sizes",
 ];
 
-pub(super) fn check(text: &str, voters: usize, report: &mut Report) -> Result<(), Refusal> {
+pub(super) fn check(text: &str, voters: usize, servers: usize, report: &mut Report) -> Result<(), Refusal> {
     // Two different commands may show the same leader.
     let mut leaders = [Vec::new(), Vec::new()];
+    let zxid = |line: &str| u64::from_str_radix(line.strip_prefix("Zxid: 0x")?, 16).ok();
+    // The upper half is the epoch. Followers show a new one only after its first write.
+    let newest = lines(text).filter_map(|line| zxid(line.text)).filter(|own| *own as u32 > 0).max();
     for line in lines(text).filter(|line| !line.text.starts_with('#')) {
         let is_degraded = match line.text.split_whitespace().collect::<Vec<_>>()[..] {
+            ["zk_quorum_size", size] if voters > 1 && size.parse() != Ok(voters) => {
+                return Err(mismatch(line));
+            }
+            [.., "Mode:" | "zk_server_state", "observer"] if servers == voters => return Err(mismatch(line)),
+            ["zk_peer_state", .., phase] => {
+                !matches!(phase, "broadcast" | "leading" | "following" | "observing")
+            }
+            ["Zxid:", _] => zxid(line.text).zip(newest).is_some_and(|(own, newest)| own >> 32 < newest >> 32),
             [.., key @ ("Mode:" | "zk_server_state"), mode] => {
                 leaders[usize::from(key == "Mode:")]
                     .extend((mode == "leader").then_some((line.number, line.number)));
@@ -37,4 +48,8 @@ pub(super) fn check(text: &str, voters: usize, report: &mut Report) -> Result<()
         }
     }
     leaders.iter().try_for_each(|own| check_one_leader(own))
+}
+
+fn mismatch(line: Line<'_>) -> Refusal {
+    refuse_line(line.number, words!("a status of the listed servers"), words!("one with other voters"))
 }
