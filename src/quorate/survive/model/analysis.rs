@@ -180,11 +180,8 @@ impl<'a> Analysis<'a> {
             }
             _ => words!("To narrow this down, add the output of `{command}`.", command),
         };
-        Some(words!(
-            "* Likely, unless an assumption is wrong about {facts}. {step}",
-            facts = self.names(doubts),
-            step
-        ))
+        let facts = self.names(doubts);
+        Some(words!("* Likely, unless an assumption is wrong about {facts}. {step}", facts, step))
     }
 
     pub fn outcome(&self, steps: &[Step]) -> Outcome {

@@ -52,7 +52,7 @@ impl Durability {
     }
 
     fn in_last(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
-        let none = Words::default();
+        let (none, recovery) = (Words::default(), || recovery_risk(cluster.system));
         let (loses, verdict, why) = match Risk::of(cluster, rule, steps) {
             Risk::Loss => {
                 let names = cluster.list(&rule.sole_holders(steps).unwrap_or_default());
@@ -64,12 +64,8 @@ impl Durability {
                 (Answer::Yes, words!("can lose acknowledged writes"), phrases::then(why, window))
             }
             Risk::Unfenced => (Answer::Depends, words!("can lose data without fencing"), none),
-            Risk::NoCopy => (
-                Answer::Depends,
-                words!("loses data unless a disk is recovered"),
-                recovery_risk(cluster.system),
-            ),
-            Risk::IfForced => (Answer::Depends, rule.data_at_risk(), recovery_risk(cluster.system)),
+            Risk::NoCopy => (Answer::Depends, words!("loses data unless a disk is recovered"), recovery()),
+            Risk::IfForced => (Answer::Depends, rule.data_at_risk(), recovery()),
             Risk::Safe => (Answer::No, rule.data_kept(), none),
             Risk::NoData => (Answer::NotApplicable, none.clone(), none),
         };

@@ -47,10 +47,6 @@ pub(in crate::survive) struct Fact {
 }
 
 impl Fact {
-    pub const fn new(id: &'static str, name: fn(&str) -> Words, assumption: fn(&str) -> Words) -> Self {
-        Self::named(id, name).assuming(assumption)
-    }
-
     /// A fact that is not modelled and changes no result. The methods below refine it.
     pub const fn named(id: &'static str, name: fn(&str) -> Words) -> Self {
         Self {

@@ -27,15 +27,13 @@ impl Cluster {
             count(&members, if self.system.fails_over() { words!("servers") } else { words!("members") });
         let running = phrases::all_of([members].into_iter().chain(others).collect());
         let down: Vec<_> = (0..self.nodes.len()).filter(|node| !self.nodes[*node].started).collect();
-        let command = profile.health;
-        match down.is_empty() {
-            true => words!("Assumes {running} running. Check with `{command}`.", running, command),
-            false => words!(
-                "Assumes {running} running (down: {names}). Check with `{command}`.",
-                running,
-                names = self.list(&down),
-                command
-            ),
-        }
+        let text = match down.is_empty() {
+            true => text!("Assumes {running} running. Check with `{command}`."),
+            false => text!("Assumes {running} running (down: {names}). Check with `{command}`."),
+        };
+        Words::with(
+            &text,
+            &[("running", &running), ("names", &self.list(&down)), ("command", &profile.health)],
+        )
     }
 }

@@ -220,13 +220,11 @@ impl Change {
             },
             Self::Rerack(node, _) => words!("Move {name} to a new rack", name = name(node)),
             Self::AddDevice(_) => add(words!("a quorum device")),
-            Self::Add(_) => {
-                add(match changed.nodes.last().map(|node| node.votes).filter(|votes| votes.get() != 1) {
-                    Some(power) => words!("a validator with a power of {power}", power),
-                    None if cluster.system.fails_over() => words!("a replica"),
-                    None => words!("a node"),
-                })
-            }
+            Self::Add(_) => add(match changed.nodes[cluster.nodes.len()].votes {
+                power if power.get() != 1 => words!("a validator with a power of {power}", power),
+                _ if cluster.system.fails_over() => words!("a replica"),
+                _ => words!("a node"),
+            }),
             Self::AddToRack(..) => add(words!("a node on a new rack")),
             Self::Reweigh(node, power) if cluster.system.service() == Service::Blocks => {
                 words!("Set the power of {name} to {power}", name = name(node), power)

@@ -203,16 +203,12 @@ impl Table<'_> {
         let mut step = Step::lose(Vec::new());
         let cases: Vec<Case> =
             self.of_kind(kind).into_iter().map(|unit| self.case([unit; 2], &mut step)).collect();
-        if cases.len() == 1 || kind == Kind::Site && cases.len() <= SITE_ROWS_MAX {
-            return cases
-                .iter()
-                .for_each(|case| self.push(group, self.unit(case.units[0]).words(), &[*case]));
-        }
-        let folded = by_verdict(cases);
+        let is_each = kind == Kind::Site && cases.len() <= SITE_ROWS_MAX;
+        let folded = if is_each { cases.iter().map(|case| vec![*case]).collect() } else { by_verdict(cases) };
         for (index, cases) in folded.iter().enumerate() {
             let what = noun(kind);
             let lost = match (folded.len(), folded.len() - index) {
-                (1, _) => words!("any 1 {what}", what),
+                (1, _) if cases.len() > 1 => words!("any 1 {what}", what),
                 (_, 1) if cases.len() > 2 => words!("any other {what}", what),
                 _ => phrases::one_of(self.names(cases.iter().map(|case| case.units[0]))),
             };

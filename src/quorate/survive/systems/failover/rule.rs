@@ -32,15 +32,8 @@ impl Failover {
         });
         let votes = net.arbiters.iter().map(|own| net.votes(own)).max_by_key(|votes| votes.have);
         let lost = votes.filter(|votes| self.system.has_controller() && votes.all > 1 && !votes.is_met());
-        let quorum = lost.map(|Tally { have, need, .. }| {
-            let names = self.names(net.arbiters);
-            words!(
-                "The quorum of {names} is lost: it needs {need} members and has {have}.",
-                names,
-                need,
-                have
-            )
-        });
+        let text = text!("The quorum of {who} is lost: it needs {need} members and has {have}.");
+        let quorum = lost.map(|votes| votes.words(self.names(net.arbiters), text));
         let is_handover = || steps.last().is_some_and(|step| step.clean) && self.has_failed_over(steps);
         let drain = self.controller.drain_condition().filter(|_| is_handover());
         [shared, quorum, drain].into_iter().flatten().fold(Words::default(), phrases::then)

@@ -109,16 +109,13 @@ fn variable(name: &str) -> Words {
 
 /// The clusters in which exactly `count` replicas are semi-synchronous.
 fn with_semi_sync(cluster: &Cluster, count: usize) -> Vec<Cluster> {
-    let sets = (0..1_u32 << (cluster.nodes.len() - 1).min(COMBINED_MAX))
-        .filter(|set| set.count_ones() as usize == count);
-    sets.map(|set| {
+    let sets = 0..1_u32 << (cluster.nodes.len() - 1).min(COMBINED_MAX);
+    let with = |set: u32| {
         let mut other = cluster.clone();
-        for (index, node) in other.nodes.iter_mut().skip(1).enumerate() {
-            node.nosync = set >> index & 1 == 0;
-        }
+        other.nodes.iter_mut().skip(1).zip(0_u32..).for_each(|(node, bit)| node.nosync = set >> bit & 1 == 0);
         other
-    })
-    .collect()
+    };
+    sets.filter(|set| set.count_ones() as usize == count).map(with).collect()
 }
 
 pub(super) const NEW_SOURCE: Fact = Fact::named("new-source", |_| words!("the new source's settings"))

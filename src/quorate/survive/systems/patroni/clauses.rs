@@ -66,11 +66,7 @@ pub(super) fn unknown_synchronous(_: Words, Tally { have, all, .. }: Tally) -> W
     words!("Any of {all} standbys may be the synchronous one, and only {have} can take over", have, all)
 }
 
-pub(super) fn too_few_compared(_: Words, Tally { have, all, need }: Tally) -> Words {
-    words!(
-        "A candidate must compare {need} of {all} quorum standbys, but can compare {have}",
-        have,
-        all,
-        need
-    )
+pub(super) fn too_few_compared(who: Words, tally: Tally) -> Words {
+    tally
+        .words(who, text!("A candidate must compare {need} of {all} quorum standbys, but can compare {have}"))
 }
