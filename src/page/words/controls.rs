@@ -30,7 +30,7 @@ super::words! {
     NO_VOTES: "No node has a vote, so there is no quorum.";
     TOO_FEW_VOTES: "A quorum needs {n} votes, but the cluster has only {total}.";
     ALL_NEEDED: "Every voting node must agree, regardless of its weight.";
-    NEED_NOT_MEET: "This protocol does not rely on overlapping quorums.";
+    NEED_NOT_MEET: "This protocol also allows quorums that do not overlap.";
     NO_FIXED_QUORUM: "This protocol has no fixed quorum.";
     SHOW_BREAK: "Find a counterexample";
     USE_MAJORITY: "Use a majority";

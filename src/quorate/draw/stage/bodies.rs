@@ -312,7 +312,7 @@ impl Sheet<'_> {
         let first = line.label.split(' ').next().unwrap_or_default();
         let cut = first
             .char_indices()
-            .filter(|(end, _)| *end >= 3 && !self.scene.is_figure)
+            .filter(|(end, _)| *end >= 3 && end + 1 < first.len() && !self.scene.is_figure)
             .map(|(end, _)| format!("{}.", &first[..end]));
         let mut labels =
             cut.chain([first, line.label.as_str()].map(str::to_owned)).filter(|label| has_room(label, room));
