@@ -209,6 +209,7 @@ fn a_stale_member_does_not_hide_a_loss_of_writes() {
         (PATRONI.replace("streaming", "in archive recovery"), "a"),
     ] {
         assert_eq!(lose(&text, primary)["loses_writes"], "yes", "{text}");
+        assert_ne!(lose(&text, primary)["verdict"], "keeps writing", "{text}");
     }
 }
 

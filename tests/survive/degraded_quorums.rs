@@ -196,7 +196,9 @@ fn consul_keeps_a_lagging_voter_and_matches_agents_by_address() {
         "{CONSUL}a 10.0.0.1:8301 alive server\nb 10.0.0.2:8301 alive server\nc.dc1 10.0.0.3:8302 alive server"
     );
     assert_down(&text, "dc1 10.0.0.3", "dc2 10.9.0.3");
-    assert_eq!(without_b(&format!("{CONSUL}c.dc2 10.9.0.3:8302 failed server"))["writes"], "yes");
+    assert_eq!(without_b(&format!("{text}\nc.dc2 10.9.0.3:8302 failed server"))["writes"], "yes");
+    // Without a row at a known address, this may be the WAN address of the voter.
+    assert_down(&format!("{CONSUL}c.dc1 10.9.0.3:8302 alive server"), "alive", "failed");
 }
 
 #[test]
@@ -204,7 +206,7 @@ fn every_etcd_check_must_show_all_voters_in_one_term_with_a_leader() {
     let last = "c:2379, 3c, 3.5.1, 20 kB, false, 3, 8";
     let status =
         format!("a:2379, 1a, 3.5.1, 20 kB, true, 3, 9\nb:2379, 2b, 3.5.1, 20 kB, false, 3, 9\n{last}");
-    for earlier in [&["127.0.0.1"][..], &["a"], &["a", "b", "c"]] {
+    for earlier in [&["127.0.0.1"][..], &["a"], &["c"], &["a", "b", "c"]] {
         let health: Vec<_> = earlier.iter().map(|host| format!("{host}:2379 is healthy: ok\n")).collect();
         let text = format!("{ETCD}{}$ etcdctl endpoint status --cluster\n{status}", health.concat());
         assert_down(&text, last, "");
@@ -242,7 +244,7 @@ fn mongodb_projections_and_hello_replies_are_read() {
             .map(|(name, state)| json!({"name": name, "state": state}))
     );
     assert_down(&format!("{MONGO}{states}"), "ARBITER", "(not reachable/healthy)");
-    let hello = |me| format!("{{setName: 'rs', primary: '{me}', me: '{me}', ok: 1}}\n");
+    let hello = |me| format!("{{setName: 'rs', primary: '{me}:27017', me: '{me}:27017', ok: 1}}\n");
     assert_eq!(without_b(&format!("{MONGO}{}{states}", hello("a")))["writes"], "yes");
     assert_rejected(&format!("{MONGO}{}{}", hello("a"), hello("b")), "a second leader");
 }

@@ -112,6 +112,9 @@ fn other_lines_are_reported_and_only_some_make_the_answer_uncertain() {
         ("ssh master-3 sudo poweroff", "depends"),
         ("kubectl drain master-3", "depends"),
         ("docker pause master-3", "depends"),
+        ("ssh master shutdown -h now", "depends"),
+        ("The third one is down, what if I lose another?", "depends"),
+        ("We have not set up backups yet.", "yes"),
         ("The third server is not running.", "depends"),
         ("第三台服务器已经宕机。", "depends"),
     ] {

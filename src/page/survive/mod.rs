@@ -67,6 +67,8 @@ fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
 
 /// Replaces the open cluster by a changed one, or says why that cannot be.
 fn change(host: &Host, cluster: &Cluster) {
+    // They describe the cluster as it was imported. Whatever affects a result stays as an assumption.
+    host.import_notes().take();
     host.perform(Intent::SetCluster(Box::new(cluster.clone())));
 }
 

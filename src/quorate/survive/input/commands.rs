@@ -12,7 +12,8 @@ const QUERIES: &str = "cd ls cat grep egrep head tail status health list members
     info role conf config topology master masters replicas slaves sentinels ckquorum corosync-quorumtool version \
     validators genesis commit srvr stat mntr less list-peers get-config show-config \
     get-master-addr-by-name kafka-broker-api-versions list-endpoints";
-const CHANGES: &str = "set add remove delete alter edit reconfig stop kill restart reboot poweroff drain";
+const CHANGES: &str =
+    "set add remove delete alter edit reconfig stop kill restart reboot poweroff halt shutdown drain";
 /// The first two words of queries that are typed into a database's own shell.
 const STATEMENTS: &str = "sentinel get-master-addr-by-name,info replication,info sentinel,config get,sentinel master,\
     sentinel masters,sentinel replicas,sentinel slaves,sentinel sentinels,sentinel ckquorum,get /zookeeper/config";
@@ -22,7 +23,7 @@ const MONGODB: [&str; 4] =
 const FAILURES: &str =
     "down dead offline stopped crashed unreachable unhealthy failed error refused cannot unable";
 const FAILURES_ZH: &str =
-    "宕机 挂了 挂掉 离线 掉线 停止 停机 崩溃 失败 失联 无法 不可用 不可达 未运行 没有运行";
+    "宕机 挂了 挂掉 离线 掉线 停止 已停机 崩溃 失败 失联 无法 不可用 不可达 未运行 没有运行";
 /// The words that report a failure when they are negated.
 const STATES: &str = "run* respond* reachable healthy available work* start* serving up";
 
@@ -34,10 +35,17 @@ fn mentions(text: &str, list: &str) -> bool {
 
 /// Whether a line reports an error or a failed member, rather than asking about one.
 pub(super) fn reports_failure(text: &str) -> bool {
-    let is_negated = mentions(&text.replace("n't", " not"), "not longer") && mentions(text, STATES);
-    let is_question = mentions(text, "if when") || text.contains("如果") || text.ends_with(['?', '？']);
-    let is_in_chinese = FAILURES_ZH.split(' ').any(|word| text.contains(word));
-    (mentions(text, FAILURES) || is_negated || is_in_chinese) && !is_question
+    text.replace("n't", " not").replace("no longer", "not").split([',', '，']).any(|clause| {
+        let is_negated = clause
+            .split("not ")
+            .skip(1)
+            .filter_map(|rest| rest.split(' ').next())
+            .any(|word| mentions(word, STATES));
+        let is_question =
+            mentions(clause, "if when") || clause.contains("如果") || clause.ends_with(['?', '？']);
+        let is_in_chinese = FAILURES_ZH.split(' ').any(|word| clause.contains(word));
+        (mentions(clause, FAILURES) || is_negated || is_in_chinese) && !is_question
+    })
 }
 
 pub(super) fn is_query(text: &str) -> bool {

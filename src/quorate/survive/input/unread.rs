@@ -22,9 +22,9 @@ const BANNERS: [&str; 12] = [
 
 /// Commands that change a cluster of any system.
 #[rustfmt::skip]
-const COMMON_CHANGES: [&str; 13] = [
+const COMMON_CHANGES: [&str; 14] = [
     "systemctl stop", "systemctl kill", "docker stop", "docker kill", "compose stop", "delete pod", "pkill",
-    "cluster stop", "zkserver sh stop", "poweroff", "sudo reboot", "sudo shutdown", "kubectl drain",
+    "cluster stop", "zkserver sh stop", "poweroff", "sudo reboot", "sudo shutdown", "sudo halt", "kubectl drain",
 ];
 
 /// What an unread line appears to be.

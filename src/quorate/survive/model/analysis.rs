@@ -174,6 +174,7 @@ impl<'a> Analysis<'a> {
         let best = self.among(doubts).min_by_key(|own| std::cmp::Reverse(settled(own.fact.command)))?;
         let command = best.fact.command;
         let step = match settled(command) {
+            0 if best.fact.is_always_shown => Words::default(),
             0 => best.text(),
             count if count == self.among(doubts).count() => {
                 words!("To settle this, add the output of `{command}`.", command)
@@ -181,7 +182,7 @@ impl<'a> Analysis<'a> {
             _ => words!("To narrow this down, add the output of `{command}`.", command),
         };
         let facts = self.names(doubts);
-        Some(words!("* Likely, unless an assumption is wrong about {facts}. {step}", facts, step))
+        Some(phrases::then(words!("* Likely, unless an assumption is wrong about {facts}.", facts), step))
     }
 
     pub fn outcome(&self, steps: &[Step]) -> Outcome {
@@ -192,6 +193,9 @@ impl<'a> Analysis<'a> {
 
     pub fn assess(&self, steps: &[Step]) -> Assessment {
         let (finding, system) = (self.rule.judge(steps), self.cluster.system);
+        let revived = self.data_rule(steps).judge(steps);
+        let splits = finding.verdict.writes() && revived.verdict == Verdict::BothSides;
+        let finding = if splits { revived } else { finding };
         let doubts = self.doubts(steps, finding.verdict);
         let (mut outcome, mut verdict) = (finding.verdict.outcome(system), finding.verdict.words(system));
         let mut likely = verdict.clone();
@@ -209,23 +213,22 @@ impl<'a> Analysis<'a> {
         self.revived.as_ref().filter(|own| own.sole_holders(steps).is_some()).unwrap_or(&self.rule).as_ref()
     }
 
-    /// The effect on acknowledged writes at the start, and after each step.
+    /// The effect on acknowledged writes at the start, and after each step. A write that is lost stays lost.
     pub fn durability_after_each(&self, steps: &[Step]) -> Vec<Durability> {
-        let (mut all, mut doubts) = (Durability::after_each(self.cluster, self.rule.as_ref(), steps), 0);
-        let revived = self.revived.iter().flat_map(|own| Durability::after_each(self.cluster, &**own, steps));
-        for (own, other) in all.iter_mut().zip(revived) {
-            if own.loses != Answer::Yes && other.loses == Answer::Yes {
+        let (mut all, mut doubts) = (Vec::<Durability>::new(), 0);
+        for steps in (0..=steps.len()).map(|count| &steps[..count]) {
+            let mut own = Durability::in_last(self.cluster, self.data_rule(steps), steps);
+            if own.loses == Answer::Yes && self.rule.sole_holders(steps).is_none() {
                 let cause = words!("A member that counts as down may still take part in a failover.");
-                *own = Durability { why: phrases::then(cause, other.why), ..other };
+                own.why = phrases::then(cause, own.why);
             }
-        }
-        for (count, own) in all.iter_mut().enumerate() {
-            doubts |= self.data_doubts(&steps[..count]);
+            doubts |= self.data_doubts(steps);
             if own.loses == Answer::No && doubts != 0 {
                 own.loses = Answer::Depends;
                 own.likely = starred(&own.verdict);
                 own.verdict = words!("data loss depends on {facts}", facts = self.names(doubts));
             }
+            all.push(all.last().filter(|last| last.loses == Answer::Yes).cloned().unwrap_or(own));
         }
         all
     }

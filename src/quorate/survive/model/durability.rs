@@ -37,21 +37,8 @@ pub(in crate::survive) struct Durability {
 }
 
 impl Durability {
-    /// The answer at the start, and after each step. A write that is lost stays lost.
-    pub fn after_each(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Vec<Self> {
-        let mut all: Vec<Self> = Vec::new();
-        for count in 0..=steps.len() {
-            let lost = all.last().filter(|last| last.loses == Answer::Yes).cloned();
-            all.push(lost.unwrap_or_else(|| Self::in_last(cluster, rule, &steps[..count])));
-        }
-        all
-    }
-
-    pub fn after(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
-        Self::after_each(cluster, rule, steps).swap_remove(steps.len())
-    }
-
-    fn in_last(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
+    /// The effect of the last step.
+    pub fn in_last(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
         let (none, recovery) = (Words::default(), || recovery_risk(cluster.system));
         let (loses, verdict, why) = match Risk::of(cluster, rule, steps) {
             Risk::Loss => {

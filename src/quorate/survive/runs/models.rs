@@ -4,7 +4,6 @@ use super::figures::{finished, keeps_writing, lost_writes};
 use crate::model::SettingValue;
 use crate::quorum::{Stake, apart};
 use crate::scenario::{Scenario, Words, words};
-use crate::survive::model::durability::Durability;
 use crate::survive::model::{Answer, Cluster, Step, phrases};
 use crate::survive::simulation::{Cast, has_cut, stakes};
 
@@ -94,12 +93,13 @@ pub(super) fn contradiction(cluster: &Cluster, cast: &Cast, run: &Scenario, step
     }
     let played = finished(run);
     let relays = cluster.system.descriptor().model.relays;
-    let loses = Durability::after(cluster, cluster.checked_rule().ok()?.as_ref(), steps).loses;
+    let rule = cluster.checked_rule().ok()?;
+    let loses = (0..=steps.len()).any(|count| rule.sole_holders(&steps[..count]).is_some());
     let (has_lost, is_writing) = (lost_writes(&*played) > 0, keeps_writing(&*played));
-    let misses_loss = steps.len() == 1 && loses == Answer::Yes && !has_lost;
+    let misses_loss = steps.len() == 1 && loses && !has_lost;
     let differs = writes == if is_writing { Answer::No } else { Answer::Yes };
     let why = match gaps {
-        Some(gaps) if differs || misses_loss || has_lost && loses != Answer::Yes => {
+        Some(gaps) if differs || misses_loss || has_lost && !loses => {
             words!("the simulator does not fully model {gaps}", gaps)
         }
         None if differs && relays && !is_writing => {

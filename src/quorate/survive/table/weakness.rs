@@ -45,14 +45,9 @@ impl Weakness {
         if self.tolerance().is_none() {
             return words!("Writes can already fail without any further failure.");
         }
-        if self.rests_on_fencing && units.iter().filter(|unit| unit.kind == Kind::Node).count() > 2 {
-            return words!(
-                "If one or two nodes are isolated, both sides can keep a quorum, and only fencing protects the data."
-            );
-        }
         if self.rests_on_fencing {
             return words!(
-                "If the two nodes are disconnected, both keep a quorum, and only fencing protects the data."
+                "Both sides of a partition can keep a quorum, and only fencing protects the data."
             );
         }
         let is_fatal_link =

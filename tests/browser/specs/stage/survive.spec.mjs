@@ -161,7 +161,7 @@ test("an assumption survives a reload and an embed, until it is confirmed", asyn
   for (const address of [`./?embed${hash}&open=watch`, `./${hash}`]) {
     await page.goto(address);
     await expect(row(page, "any 1 node")).toContainText("keeps writing*");
-    await expect(table(page).locator(".survive-unless")).toContainText("unless the assumption about knob is wrong");
+    await expect(table(page).locator(".survive-unless")).toContainText("unless an assumption is wrong about knob");
     await table(page).getByText(/^Assumptions/).click();
     await expect(table(page).locator(".survive-assumed")).toContainText("does not model knob");
   }

@@ -166,9 +166,10 @@ fn servers(
         }
         let lag = line.text.split_whitespace().nth(7).and_then(|word| word.parse::<u64>().ok());
         let is_missing = lists_servers && !agents.iter().any(|own| peer.is(own));
+        let may_be = |own: &Agent<'_>| peer.is(own) || !lists_servers && hosts::is_same(own.node, peer.node);
         if peer.node == STALE || lag > Some(LAG_MAX) || is_missing {
             health::mark_down(node, line.number, report);
-        } else if let Some(agent) = agents.iter().find(|own| !own.is_alive && peer.is(own)) {
+        } else if let Some(agent) = agents.iter().find(|own| !own.is_alive && may_be(own)) {
             health::mark_down(node, agent.line, report);
         }
         if node.learner {

@@ -231,13 +231,8 @@ impl Rule for Corosync {
     }
 
     fn notes(&self, _: &Cluster) -> Vec<Words> {
-        let Settings { two_node, wait_for_all, last_man_standing, window_ms, .. } = self.settings;
+        let Settings { wait_for_all, last_man_standing, window_ms, .. } = self.settings;
         let mut notes = self.settings.notes.clone();
-        if two_node {
-            notes.push(words!(
-                "With two_node, both sides of a partition are quorate, so safety depends on fencing."
-            ));
-        }
         if wait_for_all {
             notes.push(words!(
                 "With wait_for_all, a starting cluster is not quorate until all nodes have been up at the same time."

@@ -27,7 +27,7 @@ pub(super) struct Check<'a> {
 
 /// Marks the members that are down or stale.
 pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> Result<(), Refusal> {
-    let (mut checks, mut has_error) = (objects(text, report), false);
+    let (mut checks, mut commands, mut has_error) = (objects(text, report), BTreeMap::new(), false);
     for line in lines(text) {
         // An alarm stops writes in the whole cluster.
         if ["NOSPACE", "CORRUPT"].iter().any(|alarm| line.text.contains(alarm)) {
@@ -38,6 +38,8 @@ pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> 
         } else if let Some(check) = row(line) {
             checks.push(check);
             report.account(line);
+        } else if line.text.contains("endpoint ") || line.text.contains("--cluster") {
+            commands.insert(line.number, line.text.contains("--cluster"));
         }
     }
     let leaders: Vec<_> = checks.iter().filter_map(|own| Some((own.line, own.leader?))).collect();
@@ -58,7 +60,12 @@ pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> 
         }
         has_error = false;
     }
-    if !mark_omitted(&checks, text.contains("--cluster"), members, report) || has_error {
+    let command = |own: &Check<'_>| commands.range(..=own.line).next_back();
+    checks.sort_by_key(|own| own.line);
+    for output in checks.chunk_by(|a, b| command(a) == command(b)) {
+        has_error |= !mark_omitted(output, matches!(command(&output[0]), Some((_, true))), members, report);
+    }
+    if has_error {
         report.assume(&UNHEALTHY, "");
     }
     // If a majority runs and all of it reports a status, one member must lead.

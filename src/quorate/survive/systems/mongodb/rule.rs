@@ -182,14 +182,9 @@ impl Rule for MongoDb {
     fn notes(&self, _: &Cluster) -> Vec<Words> {
         // `ReplSetConfig::isImplicitDefaultWriteConcernMajority`
         let is_majority = self.writable.total == self.votes.total || self.writable.total > self.majority();
-        vec![
-            match is_majority {
-                true => words!("This replica set's default write concern is w: majority."),
-                false => words!("This replica set's default write concern is w: 1, because of its arbiters."),
-            },
-            words!(
-                "Writes with w: 1 succeed whenever there is a primary, but a failover can roll them back."
-            ),
-        ]
+        vec![match is_majority {
+            true => words!("This replica set's default write concern is w: majority."),
+            false => words!("This replica set's default write concern is w: 1, because of its arbiters."),
+        }]
     }
 }

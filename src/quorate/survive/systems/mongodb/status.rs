@@ -68,7 +68,8 @@ pub(super) fn read(
     // A reply to `hello` names the primary too.
     for at in places(text, "primary").filter(|_| text.contains("setName")).take(System::MongoDb.nodes_max()) {
         let value = text[at..].split_once(':').and_then(|(_, rest)| rest.split(['"', '\'']).nth(1));
-        primaries.push((line_at(text, at), value.map(plain)));
+        let address = value.filter(|own| own.contains(':'));
+        primaries.extend(address.map(|own| (line_at(text, at), Some(plain(own)))));
     }
     check_one_leader(&primaries)
 }

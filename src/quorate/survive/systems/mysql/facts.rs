@@ -57,7 +57,7 @@ pub(super) const SEMI_SYNC_REPLICAS: Fact =
 pub(super) const ASYNC_REPLICAS: Fact =
     Fact::named("async-replicas", |_| words!("which replicas are asynchronous"))
         .assuming(|_| {
-            words!("The last replicas are assumed to be `nosync`, but losing any may stall commits.")
+            words!("It is unknown which replicas are asynchronous, so losing any may stall commits.")
         })
         .always_shown()
         .otherwise(|cluster, _| {

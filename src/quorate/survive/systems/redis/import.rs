@@ -261,7 +261,7 @@ impl<'a> Reader<'a> {
         self.layout.add_owners(files, self.report);
         let quorum = self.options.get("quorum").and_then(Value::as_u64).unwrap_or(0);
         let cluster = self.layout.cluster(quorum as usize, self.report);
-        replies::check_counts(all, &cluster)?;
+        replies::check_counts(all, &cluster, &self.report.addresses)?;
         for fact in [&facts::QUORUM, &facts::MIN_REPLICAS_TO_WRITE] {
             if !self.options.contains_key(fact.id) {
                 self.report.assume(fact, "");

@@ -156,7 +156,7 @@ impl Controller for Redis {
             _ => words!("A write counts as acknowledged after WAIT {wait}.", wait),
         };
         let failover = match self.has_candidate {
-            false => words!("Redis cannot fail over, because no running replica has a priority above 0."),
+            false => words!("Redis cannot fail over, because each replica is down or has priority 0."),
             true if self.quorum > all => words!("Redis never fails over, because `quorum` is too high."),
             true => words!("A failover needs {need} of {all} sentinels.", need, all),
         };

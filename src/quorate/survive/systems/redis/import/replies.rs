@@ -178,13 +178,19 @@ pub(super) fn usable(entry: &Entry<'_>) -> Option<usize> {
 }
 
 /// Rejects a reply which shows that a member is down, unless the rest of the input identifies that member.
-pub(super) fn check_counts(all: &[Entry<'_>], cluster: &Cluster) -> Result<(), Refusal> {
+pub(super) fn check_counts(
+    all: &[Entry<'_>],
+    cluster: &Cluster,
+    addresses: &[(String, String)],
+) -> Result<(), Refusal> {
+    let is_down = |name: &str| cluster.nodes.iter().any(|node| node.name == name && !node.started);
+    let names_down = |text: &str| addresses.iter().any(|(name, at)| is_down(name) && text.contains(at));
     let count = |role| cluster.nodes[1..].iter().filter(|node| (node.arbiter, node.started) == role).count();
     let [sentinels, replicas, stopped] = [(true, true), (false, true), (false, false)].map(count);
     let is_unexplained = |entry: &&Entry<'_>| match entry.key.as_str() {
         "min_replicas_good_replicas" => entry.value().parse().is_ok_and(|good: usize| good < replicas),
         "master_link_status" => entry.value() != "up" && stopped == 0,
-        "could" if entry.lines[0].text.contains("not connect") => cluster.nodes.iter().all(|own| own.started),
+        "could" if entry.lines[0].text.contains("not connect") => !names_down(entry.lines[0].text),
         _ => usable(entry).is_some_and(|usable| usable < sentinels),
     };
     let Some(entry) = all.iter().find(is_unexplained) else { return Ok(()) };
