@@ -185,12 +185,6 @@ impl<'a> Analysis<'a> {
         Some(phrases::then(words!("* Likely, unless an assumption is wrong about {facts}.", facts), step))
     }
 
-    pub fn outcome(&self, steps: &[Step]) -> Outcome {
-        let verdict = self.rule.judge(steps).verdict;
-        if self.doubts(steps, verdict) == 0 { verdict } else { Verdict::Undetermined }
-            .outcome(self.cluster.system)
-    }
-
     pub fn assess(&self, steps: &[Step]) -> Assessment {
         let (finding, system) = (self.rule.judge(steps), self.cluster.system);
         let revived = self.data_rule(steps).judge(steps);
@@ -257,7 +251,7 @@ impl Cluster {
     #[cfg(feature = "cli")]
     pub(crate) fn is_certain_to_survive(&self, steps: &[Step]) -> bool {
         Analysis::of(self).is_ok_and(|analysis| {
-            analysis.outcome(steps).writes == Answer::Yes
+            analysis.assess(steps).outcome.writes == Answer::Yes
                 && (1..=steps.len()).all(|count| analysis.data_doubts(&steps[..count]) == 0)
         })
     }

@@ -80,7 +80,7 @@ impl Cluster {
     /// A cluster that fails [`Cluster::check`] can do nothing.
     #[must_use]
     pub fn after(&self, steps: &[Step]) -> Outcome {
-        Analysis::of(self).map_or(Verdict::Stops.outcome(self.system), |analysis| analysis.outcome(steps))
+        Analysis::of(self).map_or(Verdict::Stops.outcome(self.system), |own| own.assess(steps).outcome)
     }
 
     /// The node, site or link with this name. A link is written `east..west` or `east~west`. In Redis, MySQL,

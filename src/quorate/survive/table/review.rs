@@ -90,11 +90,9 @@ pub(super) fn with_drawbacks(
             "However, a single failure can then stop writes: {names}.",
             names = phrases::one_of(singles)
         ),
-        [only] => words!("However, losing {lost} can then stop writes.", lost = only.name()),
-        [first, ..] => words!(
-            "However, writes can then stop after some multiple failures that the cluster survives now, such as losing {lost}.",
-            lost = first.name()
-        ),
+        [first, ..] => {
+            words!("However, failures such as losing {lost} can then stop writes.", lost = first.name())
+        }
     };
     if let Some(lost) = losing.first().map(Case::name) {
         let loss = words!("With this change, acknowledged writes can be lost after losing {lost}.", lost);

@@ -234,7 +234,7 @@ impl Cluster {
             rows.iter().fold(0, |all, row| all | analysis.doubts(&row.steps, rule.judge(&row.steps).verdict));
         // Only one and two failures are tried exhaustively under other assumptions.
         let is_open = doubts != 0 || weak.tolerance() > Some(2) && analysis.has_unknowns();
-        let qualified = |text: Words| if is_open { conditional(text) } else { text };
+        let qualified = |text| if is_open { words!("If the assumptions hold: {text}", text) } else { text };
         let availability = unavailable.map(availability::sentence).map(qualified);
         weakness = qualified(weakness);
         let doubtful = rows
@@ -261,12 +261,4 @@ impl Cluster {
             units,
         }
     }
-}
-
-/// Makes a sentence conditional on the assumptions. It must not start with a name.
-fn conditional(mut text: Words) -> Words {
-    if let Some(initial) = text.en.get_mut(..1) {
-        initial.make_ascii_lowercase();
-    }
-    words!("If the assumptions hold, {text}", text)
 }

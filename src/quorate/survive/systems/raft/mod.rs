@@ -116,9 +116,6 @@ impl Rule for Raft {
 
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
         let mut notes = (self.dialect.notes)(cluster);
-        if cluster.nodes.iter().any(|node| !node.started && !node.learner && self.system.counts(node)) {
-            notes.push(words!("A voter counts towards the quorum size even if it is not running."));
-        }
         if cluster.sites.len() > 2 {
             notes.push(words!(
                 "The results for link failures assume pre-vote, which older versions lack or disable. Without pre-vote, a node that is cut off from the leader can force elections."
