@@ -278,6 +278,9 @@ impl Controller for Patroni {
         let mut notes = vec![words!(
             "The table does not cover two other ways to lose a commit: its wait for a standby is cancelled, or Patroni hangs on an asynchronous primary that has no watchdog."
         )];
+        if !self.is_failsafe {
+            notes.push(words!("With failsafe_mode enabled, the primary keeps accepting writes while the store is unavailable, provided that it reaches every other member."));
+        }
         if self.mode == "on" && !self.sync.is_empty() {
             notes.push(words!("Patroni may choose other synchronous standbys later."));
         }
