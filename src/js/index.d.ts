@@ -596,7 +596,7 @@ export interface Survival {
 }
 
 /** The outcome of some losses, with the votes or replicas that are left, that there are, and that are needed. */
-export interface Counted extends Survival {
+export interface Counted extends Survival, Pick<Conditions, "unless"> {
   have: number | string;
   of: number | string;
   need: number | string;
