@@ -11,6 +11,19 @@
 //!
 //! The page is a separate package, so that it is compiled for size and the library for speed, and so that the
 //! library cannot depend on a browser.
+//!
+//! From the lowest layer to the highest, the folders are:
+//!
+//! | Folders | Contents |
+//! |---|---|
+//! | `words`, `platform` | Interface text; access to the DOM, files, wasm parts and the web worker |
+//! | `host` | The session, storage, time slicing and shared types |
+//! | `controls`, `canvas` | Sliders, lists, `Menu` and `Dialog`; drawing helpers |
+//! | `script`, `stage`, `timeline`, `changes` | The code editor; the diagram; the timeline and outcome bar; the **What changed** table |
+//! | `setup`, `lesson`, `survive`, `inspector`, `class` | The panels |
+//! | `sandbox`, `watch`, `state`, `dialogs` | The controls and the panel of a live run; the story, its goals and the votes bar; the editor of the starting state; dialogs for the gallery, sharing and analyses |
+//! | `figure` | An embed with one control |
+//! | `shell` | The root component, frame loop, header, keyboard shortcuts and embedding |
 
 #![cfg(target_arch = "wasm32")]
 

@@ -1,5 +1,9 @@
 //! Whether a cluster is stuck at the end of its run. The [experiment](super::experiment) decides that once for each run, in
 //! slices if the caller wants.
+//!
+//! This recovery check works on a copy of the run (`sim::Continuation`), so the trace is unaffected. It is skipped if
+//! the cluster is healthy at the end. It is an `async` function that `model::sliced` resumes, so that it does not block
+//! the page. `tests/scenario/second_opinions.rs` validates it against much longer runs.
 
 use super::experiment::begin;
 use super::lack::groups;

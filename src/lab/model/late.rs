@@ -3,6 +3,18 @@
 //! The splitter puts a function into the first file if that file reaches it, by a call or through a constant. So the
 //! first file calls such functions through a [`Late`], which starts empty. Only [`Late::fill`] names the table, and
 //! the functions go with the part that calls it. Without the feature `parts`, every table is there from the start.
+//!
+//! The playground has these parts:
+//!
+//! | Part | Contents | Loaded by |
+//! |---|---|---|
+//! | `player` | Checks, the run summary, figures and the embedding API | Every embed |
+//! | `editing` | Menus, the Sequence view, goals, the outcome bar, the table of changes and the status of a live run | An embedded story |
+//! | One per protocol | The protocol and its scenarios. These parts are generated from the catalogue. | An embed that runs the protocol |
+//! | `rest` | All of the above, the Details view, dialogs, the state editor, real clusters and script support | The full page, which prefetches it. An embed loads it only if the player cannot open its address. |
+//!
+//! The splitter writes a file for each set of parts that share code. `xtask/wasm-bindgen` merges these into a few dozen
+//! files.
 
 use std::sync::OnceLock;
 

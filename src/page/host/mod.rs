@@ -1,4 +1,7 @@
 //! The state shared by all panels: the open session, and the page's language and colours.
+//!
+//! Panels use `Host` to read the session, queue user actions (`Intent`) and open components from higher layers, such as
+//! dialogs, which they cannot import directly. `Host` also stores state that must outlive a component.
 
 pub(crate) mod asked;
 mod handled;

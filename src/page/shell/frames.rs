@@ -1,5 +1,10 @@
 //! The animation frame loop, which owns wall time. Every frame computes a slice of the run and paints; the panels are
 //! rendered after an action, and a few times a second while something plays or is being computed.
+//!
+//! In each frame, the loop runs the simulation for up to 8 ms and then draws the result. For JavaScript nodes, the
+//! budget rises to 30 ms while playback is paused. Frequently changing panels are rendered eight times per second, or
+//! twice if only the progress of a script's run changes. The playground requests no frames while it is idle. Animations
+//! are drawn outside the virtual DOM.
 
 use crate::host::Host;
 use crate::platform::dom;

@@ -4,6 +4,16 @@
 //! votes, and then what the asker did, in the words of its own rule. A fault is named only if it stopped or delayed one of
 //! these messages, or stopped a node that was needed. If no round, message or lack of reach decides, there is no explanation.
 //!
+//! | Finding | Where the explanation starts |
+//! |---|---|
+//! | A request fails or is slow | The round that it waited for, or the node that could not receive it. If its first attempt fails in both runs, the first retry that differs. |
+//! | An outage | The round that keeps failing, the faults without which there would be no outage, and the step that ends it |
+//! | Another result, or another value in a read | The round that fixed the value. If its voters answer as in the original run, the explanation goes back to an earlier round or message. |
+//! | A lost write | The round that replicated it, and the change of leader that went on without it |
+//! | Another holder of a lock | What becomes of a client’s lease while a fault stops that client |
+//! | A changed setting | The first step that happens at another time, or only in one run |
+//! | No difference | The round in which the fault leaves the smallest margin |
+//!
 //! | what | file |
 //! |---|---|
 //! | the faults and rules of one run | `run` |

@@ -1,4 +1,7 @@
 //! `quorate check`: checks histories of any system for linearizability.
+//!
+//! Independent keys are searched in parallel. Their costs are charged in key order, so the result does not depend on
+//! the number of threads.
 
 use super::progress::meanwhile;
 use super::quorum::told;

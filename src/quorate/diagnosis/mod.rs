@@ -5,6 +5,9 @@
 //! step, so messages may have any names. Before a node is blamed, `misstatements` checks what it was told.
 //!
 //! The checks only explain a failure. Only `replies` can make a test fail.
+//!
+//! The checks have a work limit. To find the line that changed a log or a vote, the step is repeated in a separate
+//! runtime in which that state is read-only.
 
 crate::model::translations!(crate::diagnosis);
 

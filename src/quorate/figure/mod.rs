@@ -2,6 +2,12 @@
 //!
 //! The field and its values are written as for a sweep. Each value gives a scenario, whose run is summed up in a
 //! [`Statement`]. [`BarSearch`] joins the values with the same kind of statement into the ranges of the outcome bar.
+//!
+//! | View | Source of the picture |
+//! |---|---|
+//! | Scene | The usual pipeline, after `view/scene/figure.rs` has simplified the scene |
+//! | Quorums | `figure::QuorumPicture`, which also gives the sentence, so that both follow the reader's taps |
+//! | Sequence | `draw::SequenceFigure`, which chooses the rounds that fit and places the story's notes |
 
 crate::model::translations!(crate::figure);
 

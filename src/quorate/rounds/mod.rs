@@ -3,6 +3,10 @@
 //! Each protocol [declares](crate::model::rounds) which of its messages and rules form a round. This layer implements no
 //! protocol's logic. A vote counts, and a round is won, where the asker's own rule in the trace says so.
 //!
+//! Rounds are computed on demand from a window of the trace, so the simulator does no work for them. A flawed protocol
+//! shows the tally that its node really acted on. `tests/scenario/rounds.rs` compares the results with the quorum rule
+//! and with the quorums that the simulator finds in the nodes' state.
+//!
 //! | what | file |
 //! |---|---|
 //! | the declarations, by the codes of the trace | `vocabulary` |

@@ -6,6 +6,13 @@
 //!
 //! `driver.js` gives the script its `node`, and lists the calls of a step. That list comes out of the [`sandbox`], so
 //! nothing in it is trusted. `docs/book/en/reference/scripts.md` describes the interface.
+//!
+//! One adapter implements `Protocol` for all scripts and receives the source code through `Settings`. It is not listed
+//! in the catalogue. Each node has its own QuickJS runtime. QuickJS is linked into native builds and loaded as a
+//! separate wasm module in the browser, and both must use the same version.
+//!
+//! When a script persists an array, only the changed entries are written, because `disk.js` freezes the entries that it
+//! has stored. If freezing could affect a script's behaviour, the script is replayed without this optimisation.
 
 crate::model::translations!(crate::script);
 

@@ -1,6 +1,9 @@
 //! Compares each lab's run with its original: the scenario as it was opened, or as the current goal set it up.
 //!
 //! The result depends on these two scenarios only, so undo, a reload and a shared link all show the same.
+//!
+//! When a link is opened, the original run is computed in the background. The cause of a difference is computed in
+//! later frames than the comparison, so that it does not slow down a drag.
 
 use super::changes::Scope;
 use super::edit::Now;

@@ -2,6 +2,9 @@
 //!
 //! The facts come from the summary of the run so far, and never from the recovery check, which sees the future. Requests
 //! are only said to succeed if one has done so since the last fault, outage or change of leader.
+//!
+//! Only the last few seconds are summarised (`verdict::Recent`), so the cost does not grow with the run. A status must
+//! be both true and readable, so playback waits if the status would otherwise change within 1.5 seconds.
 
 crate::model::translations!(crate::status);
 

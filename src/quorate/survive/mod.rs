@@ -5,6 +5,23 @@
 //! one question, and [`Cluster::survey`] computes a table of common failures, with advice. The results come from each
 //! system's rules rather than from simulations, so they say nothing about timing.
 //!
+//! The folders form layers, and only `systems` may name a system:
+//!
+//! | Folder | Contents |
+//! |---|---|
+//! | `model` | Clusters, failures, assumptions and the `Rule` trait |
+//! | `input`, `simulation` | Code that all importers, and all simulation models, share |
+//! | `systems` | A folder for each system, with a `Descriptor` that lists its limits, options, formats, rule, model and health command. `System` looks up its descriptor here |
+//! | `table` | Rows, weaknesses and advice. Each piece of advice is checked against the recomputed table |
+//! | `import`, `runs` | Format recognition; the scenario for a row |
+//!
+//! Addresses stay in `Imported`, outside the cluster, so that no link or saved file contains them.
+//!
+//! An importer marks each line that it understands, and common code reports the others. Whatever the importer has to
+//! assume is stored in the cluster as a `Fact`. `model::analysis` puts each question to the other clusters that the
+//! input could describe, and answers “depends” if they disagree. Programs get that cautious answer, while people see
+//! the verdict for the assumed cluster, with one footnote.
+//!
 //! ```
 //! use quorate::survive::{Answer, Cluster, Step};
 //!

@@ -1,5 +1,15 @@
 //! Summarises and judges a run. [`RunSummary`] has the facts; the badge, sweeps, comparisons and the narrator only
 //! present them.
+//!
+//! | Information | Source |
+//! |---|---|
+//! | Violations and missed deadlines | The monitor |
+//! | The outcome of each request | The client history, including timeouts |
+//! | Lost writes | The final state of the nodes. Crashed nodes are restarted from their disks in a copy of the run |
+//! | Outages and their causes | Roles, faults and each node's `Protocol::write_path`. A suspected outage is ruled out if a write is sent and acknowledged during it. Repeated timeouts and long gaps count as an outage too, with slow or lossy links as the cause if there are any |
+//! | Leaders, lock holders and the protocol's result | The trace and the state of the nodes |
+//! | Quorum overlap and the number of crashes tolerated | The initial quorum rules |
+//! | Whether the cluster is stuck | `check::Service` |
 
 crate::model::translations!(crate::verdict);
 

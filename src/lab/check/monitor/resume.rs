@@ -1,4 +1,8 @@
 //! Starts a run from a checkpoint of a similar run, with the state of all checks.
+//!
+//! Runs that differ only in the time of a fault are equal until it begins, so they can share checkpoints. For this to
+//! work, no node or check may depend on a fault's time before the fault begins. Scripts, and fault variants such as a
+//! clean shutdown, always run from time zero. A resumed run still records a trace, because the summary reads it.
 
 use super::{Awaited, Monitor, Watched, first_due};
 use crate::model::{Standing, Time};

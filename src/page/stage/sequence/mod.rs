@@ -1,5 +1,7 @@
 //! The Sequence view: a strip that follows the playhead and scrolls back, with menus for its messages and answers. It
 //! belongs to the part of the page that is fetched later.
+//!
+//! Only a few hundred requests are laid out at a time, so the cost does not depend on the length of the run.
 
 mod crashes;
 mod strip;

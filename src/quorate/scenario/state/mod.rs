@@ -3,6 +3,9 @@
 //! Documents are refused if their state violates an invariant. Only the playground opens such a scenario, to show the
 //! violation, and it does not play it. The invariants are necessary conditions, so a state that satisfies them may still be
 //! unreachable.
+//!
+//! `Scenario::logs` and `Scenario::state` hold only what the user wrote. To find a candidate's voters, this module lets
+//! real Raft nodes handle its request. `tests/scenario/states` compares the answers and the invariants with runs.
 
 crate::model::translations!(crate::scenario::state);
 

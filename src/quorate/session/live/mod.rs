@@ -2,6 +2,11 @@
 //!
 //! Growing changes neither the session's own scenario nor its undo list. Tools and exports need a duration, so they get a
 //! copy that ends a little after the latest moment played. That copy is updated whenever the run stops or is edited.
+//!
+//! A run grows in steps of 20 ms. It is never finished, so it has no recovery check. An action at the playhead, such as
+//! a crash, removes all later faults, repairs and manual actions, and the run continues. A change to the past, such as
+//! another weight, stops the run. The scenarios before and after that change end at the playhead, and are compared like
+//! any others.
 
 mod edits;
 mod present;

@@ -1,6 +1,10 @@
 //! The scene: what the picture of a moment shows, in the vocabulary of [`crate::model::picture`], and where it stands.
 //! [`crate::draw::Stage`] draws it.
 //!
+//! When space is limited, the layout removes detail before it shrinks text below 11 px. It first drops rows from the
+//! cards, and then replaces the cards with circles. `tests/scenario/pictures.rs` checks that the diagram shows
+//! everything that a caption mentions.
+//!
 //! | what | file |
 //! |---|---|
 //! | nodes and their cards | `actors` |

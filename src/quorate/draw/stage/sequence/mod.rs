@@ -2,6 +2,8 @@
 //!
 //! The diagram is laid out as one strip. The page scrolls along it, and a file or a figure wraps it onto rows.
 //!
+//! Each text is placed beyond all earlier texts at its height, so texts cannot overlap.
+//!
 //! | what | file |
 //! |---|---|
 //! | the positions of lanes, and the room that each step takes | `frame` |
