@@ -46,7 +46,8 @@ fn replaced(text: &str, before: &str, by: &str, after: &str) -> String {
 /// All protocols but the three that the sentence names.
 fn with_number(text: &str) -> String {
     let others = PROTOCOLS.len() - ["Raft", "Paxos", "Zab"].len();
-    replaced(text, "Raft, Paxos, Zab and ", NUMBERS[others - 10], " ")
+    let number = NUMBERS.get(others - 10).map_or_else(|| others.to_string(), |word| (*word).to_owned());
+    replaced(text, "Raft, Paxos, Zab and ", &number, " ")
 }
 
 /// The folder of a protocol, whose description names its id.

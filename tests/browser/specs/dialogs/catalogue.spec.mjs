@@ -1,8 +1,13 @@
 // The one catalogue: three cards, shelves by question, and a search that knows people's words.
 
+import { readFileSync } from "node:fs";
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { dialogOf, overflows } from "../../support/steps.mjs";
+
+// A native test keeps the schema in step with the catalogue, which does not list scripts.
+const schema = JSON.parse(readFileSync(new URL("../../../../www/scenario.schema.json", import.meta.url), "utf8"));
+const protocols = schema.properties.protocol.enum.filter((/** @type {string} */ id) => id !== "script");
 
 const dialog = (page) => page.getByRole("dialog");
 const shelf = (page, name) => dialog(page).getByRole("region", { name, exact: true });
@@ -14,7 +19,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
     await dialogOf(page, "Scenarios");
     await expect(shelf(page, "Sandbox").locator(".gallery-card")).toHaveCount(1);
     await expect(shelf(page, "Start here").getByRole("button")).toHaveCount(3);
-    await expect(dialog(page).getByRole("button", { name: /^Play / })).toHaveCount(23);
+    await expect(dialog(page).getByRole("button", { name: /^Play / })).toHaveCount(protocols.length);
     await expect(shelf(page, "Byzantine fault tolerance").getByRole("button", { name: /^Play / })).toHaveCount(2);
     await dialog(page).getByRole("button", { name: /^Paxos (?!Commit).*scenarios$/ }).click();
     await expect(shelf(page, "Paxos")).toContainText("Misconceptions");
