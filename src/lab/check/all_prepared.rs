@@ -67,7 +67,7 @@ mod tests {
             witness.map(|witness| witness.sentence(lang)).unwrap_or_default()
         };
         assert!(said(&stage, Lang::En).ends_with("although no participant had voted yes."));
-        assert!(said(&stage, Lang::Zh).ends_with("没有任何节点对它投过赞成票。"));
+        assert!(said(&stage, Lang::Zh).ends_with("没有任何参与者投过赞成票。"));
         stage.prepares(0, tx, [0, 2].map(NodeId).into_iter().collect());
         assert!(said(&stage, Lang::En).ends_with("although S3 had not voted yes."));
     }

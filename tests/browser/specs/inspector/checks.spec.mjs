@@ -67,7 +67,7 @@ test("the checks are told in Chinese too", { tag: "@full" }, async ({ page }) =>
   await open(page, "./#scenario=vote/blocked");
   await switchLanguage(page);
   await page.getByRole("tab", { name: "检查", exact: true }).click();
-  await expect(property(page, "不会长久存疑")).toContainText(/将于 [\d.\s]+ ms 判为停滞/);
+  await expect(property(page, "投票者得知结果")).toContainText(/将于 [\d.\s]+ ms 判为停滞/);
 });
 
 test("a node that is cut off is behind, and all checks hold", async ({ page }) => {
