@@ -384,7 +384,7 @@ fn what_is_none_is_refused_in_a_sentence() {
     );
     let bad =
         read(etcd(&["0 invoke cas [0 1]"]).as_bytes(), None, Some(Model::Register)).expect_err("no cas");
-    assert_eq!(bad.sentence(Lang::Zh), "第 1 行：应为模型 register 的操作，而不是 cas。");
+    assert_eq!(bad.sentence(Lang::Zh), "第 1 行：应为 register 模型支持的操作，而不是 cas。");
     assert_eq!(read(b"INFO\n\xff", None, None).expect_err("bytes").line, Some(2));
 }
 

@@ -75,7 +75,7 @@ export async function addressWith(page, fits) {
 
 /** A node on the stage. In a large cluster, its name begins with the number that it shows. */
 export function node(page, name) {
-  const nodes = page.getByRole("group", { name: /^(Cluster diagram\.|示意图；)/ });
+  const nodes = page.getByRole("group", { name: /^(Cluster diagram\.|集群示意图。)/ });
   return nodes.getByRole("button", { name: new RegExp(`^(\\d+[,，] ?)?${name}[,，]`) });
 }
 
@@ -92,7 +92,7 @@ export function leaders(page) {
 
 /** The windows of the faults on the timeline, without the handles of their edges. */
 export function faults(page) {
-  return page.getByRole("group", { name: /^(Faults\.|故障：)/ }).getByRole("slider").and(page.locator(".fault-whole"));
+  return page.getByRole("group", { name: /^(Faults\.|故障列表。)/ }).getByRole("slider").and(page.locator(".fault-whole"));
 }
 
 export const alert = (page) => page.getByRole("alert");
