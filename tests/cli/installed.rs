@@ -6,6 +6,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
+use std::time::{Duration, SystemTime};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_quorate");
 
@@ -80,6 +81,11 @@ impl Drop for Server {
     }
 }
 
+/// Returns the value of a response header.
+fn header_value<'a>(response: &'a str, name: &str) -> &'a str {
+    response.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(": ")).expect(name)
+}
+
 #[test]
 fn serve_gives_the_page_and_the_named_file_and_nothing_else() {
     let folder = scratch("serve");
@@ -135,8 +141,57 @@ fn serve_gives_head_the_length_of_the_body() {
     let server = Server::start(&scratch("length"), "raft/leader-crash");
     for path in ["/", "/embed.js", "/nothing"] {
         let (head, whole) = (server.send("HEAD", path, "localhost", ""), server.get(path));
+        // The clock may advance between the two responses.
+        let head = head.replace(header_value(&head, "date"), header_value(&whole, "date"));
         let body = whole.strip_prefix(&head).expect("the same headers");
         assert!(head.contains(&format!("content-length: {}\r\n", body.len())), "{head}");
+    }
+}
+
+#[test]
+fn serve_sends_the_date_and_the_media_type() {
+    let folder = scratch("date");
+    fs::write(folder.join("page/preview.png"), "pixels").expect("a file");
+    let server = Server::start(&folder, "raft/leader-crash");
+    let earliest = SystemTime::now() - Duration::from_secs(1);
+    for path in ["/", "/nothing"] {
+        let date = httpdate::parse_http_date(header_value(&server.get(path), "date")).expect("a date");
+        assert!((earliest..=SystemTime::now()).contains(&date), "{path}: {date:?}");
+    }
+    assert_eq!(header_value(&server.get("/preview.png"), "content-type"), "image/png");
+}
+
+#[test]
+fn serve_requires_one_host_header_and_ignores_its_case() {
+    let server = Server::start(&scratch("host"), "raft/leader-crash");
+    assert!(server.ask("/", "LocalHost:8080", "").starts_with("HTTP/1.1 200"));
+    for target in ["/", "http://localhost/"] {
+        assert!(
+            server.ask(target, "localhost", "host: localhost\r\n").starts_with("HTTP/1.1 400"),
+            "{target}"
+        );
+    }
+}
+
+#[test]
+fn serve_compares_etags_weakly_and_repeats_the_cache_headers() {
+    let folder = scratch("etag");
+    fs::write(folder.join("my.json"), "text").expect("a file");
+    let server = Server::start(&folder, "my.json");
+    let first = server.get("/file");
+    let etag = header_value(&first, "etag");
+    for (tags, status) in [
+        (format!("W/{etag}"), 304),
+        (format!("\"old\", {etag}"), 304),
+        (format!("\"old\"\r\nIf-None-Match: {etag}"), 304),
+        ("*".to_owned(), 304),
+        ("W/\"old\"".to_owned(), 200),
+        (String::new(), 200),
+    ] {
+        let response = server.ask("/file", "localhost", &format!("If-None-Match: {tags}\r\n"));
+        assert!(response.starts_with(&format!("HTTP/1.1 {status}")), "{tags}: {response}");
+        assert_eq!(header_value(&response, "etag"), etag);
+        assert_eq!(header_value(&response, "cache-control"), "no-store");
     }
 }
 

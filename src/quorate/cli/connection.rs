@@ -7,7 +7,7 @@ use http::{Method, Request, Response, StatusCode};
 use std::io::{self, BufRead, BufReader, BufWriter, Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 /// The size limit for a request's headers. Browsers send the cookies of every program on localhost, whatever its port.
 pub(super) const HEADERS_MAX: u64 = 1 << 20;
@@ -41,6 +41,7 @@ fn exchange(stream: &TcpStream, respond: impl Fn(Parsed) -> Response<Vec<u8>>) -
     let is_head = request.as_ref().is_ok_and(|request| request.method() == Method::HEAD);
     let (response, mut out) = (respond(request), BufWriter::new(stream));
     write!(out, "HTTP/1.1 {}\r\nconnection: close\r\n", response.status())?;
+    write!(out, "date: {}\r\n", httpdate::fmt_http_date(SystemTime::now()))?;
     for (name, value) in response.headers() {
         write!(out, "{name}: {}\r\n", value.to_str().unwrap_or_default())?;
     }

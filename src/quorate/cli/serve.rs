@@ -114,12 +114,15 @@ fn explained(status: StatusCode, why: &str) -> Response<Vec<u8>> {
 
 /// The answer to a request with a foreign host name, or with a method that does not read.
 fn refusal(request: &Request<()>, address: SocketAddr, lang: Lang) -> Option<Response<Vec<u8>>> {
-    let header = request.headers().get(HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
-    let Some(host) = request.uri().authority().or(header.as_ref()).map(Authority::host) else {
+    let mut headers = request.headers().get_all(HOST).iter();
+    let header = headers.next().and_then(|host| Authority::try_from(host.as_bytes()).ok());
+    let host = request.uri().authority().or(header.as_ref()).map(Authority::host);
+    // A request must not have a second `Host` header.
+    let (Some(host), None) = (host, headers.next()) else {
         return Some(unreadable(StatusCode::BAD_REQUEST, address, lang));
     };
     // Any other name may be that of a foreign site, which has pointed it at this machine to read the file.
-    if !matches!(host, "127.0.0.1" | "localhost") {
+    if !matches!(host.to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost") {
         let why = said!(
             lang,
             "Requests for the host name {host} are rejected to prevent other sites from reading your file. \
@@ -170,13 +173,20 @@ fn changed(file: &Path, request: &Request<()>) -> Option<Response<Vec<u8>>> {
     let known = fs::metadata(file).ok()?;
     let at = known.modified().ok()?.duration_since(UNIX_EPOCH).unwrap_or_default();
     let version = format!("\"{}-{}\"", at.as_nanos(), known.len());
-    if request.headers().get(IF_NONE_MATCH).is_some_and(|own| *own == version) {
-        return Some(empty(StatusCode::NOT_MODIFIED));
-    }
-    // Others empty it.
-    let mut answer = contents("file", fs::read(file).ok().filter(|bytes| !bytes.is_empty())?);
+    let mut answer = if is_cached(request, &version) {
+        empty(StatusCode::NOT_MODIFIED)
+    } else {
+        // Others empty it.
+        contents("file", fs::read(file).ok().filter(|bytes| !bytes.is_empty())?)
+    };
     answer.headers_mut().insert(ETAG, version.parse().ok()?);
     Some(answer)
+}
+
+/// Returns whether `If-None-Match` matches `etag`, using the weak comparison of RFC 9110.
+fn is_cached(request: &Request<()>, etag: &str) -> bool {
+    let mut lists = request.headers().get_all(IF_NONE_MATCH).iter().filter_map(|list| list.to_str().ok());
+    lists.any(|list| list == "*" || list.split(',').any(|tag| tag.trim().trim_start_matches("W/") == etag))
 }
 
 fn contents(name: &str, bytes: Vec<u8>) -> Response<Vec<u8>> {
@@ -185,17 +195,21 @@ fn contents(name: &str, bytes: Vec<u8>) -> Response<Vec<u8>> {
         "html" => "text/html; charset=utf-8",
         "js" => "text/javascript",
         "json" => "application/json",
+        "png" => "image/png",
         "svg" => "image/svg+xml",
         "wasm" => "application/wasm",
         _ => "text/plain; charset=utf-8",
     };
-    let answer = Response::builder().header(CONTENT_TYPE, kind).header(X_CONTENT_TYPE_OPTIONS, "nosniff");
-    let answer = answer.header(CACHE_CONTROL, "no-store").body(bytes);
-    answer.unwrap_or_else(|_| empty(StatusCode::INTERNAL_SERVER_ERROR))
+    let mut answer = empty(StatusCode::OK);
+    answer.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(kind));
+    answer.headers_mut().insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
+    *answer.body_mut() = bytes;
+    answer
 }
 
 fn empty(status: StatusCode) -> Response<Vec<u8>> {
     let mut answer = Response::new(Vec::new());
+    answer.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
     *answer.status_mut() = status;
     answer
 }
