@@ -10,6 +10,7 @@ mod browser;
 mod bundle;
 mod cargo;
 mod check;
+mod checksum;
 mod debian;
 mod firefox;
 mod hosts;

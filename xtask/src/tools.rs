@@ -2,11 +2,13 @@
 //!
 //! A suitable version on `PATH` is used; otherwise the program is installed into `.tools/`.
 
+use std::env::consts::{ARCH, OS};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::checksum;
 use crate::machine::{self, NPM, modified};
 use crate::needs::Need;
 use crate::process::{Failure, Outcome, output, run};
@@ -14,6 +16,21 @@ use crate::project::Project;
 
 /// Newer versions need a newer compiler than `rust-version` in Cargo.toml.
 const TRUNK_VERSION: &str = "0.21.14";
+/// The release archives of [`TRUNK_VERSION`] and their SHA-256 checksums, from `manifests/trunk.json` in
+/// taiki-e/install-action. The Linux builds use musl, so they do not depend on the version of glibc.
+const TRUNK_ARCHIVES: [(&str, &str); 5] = [
+    (
+        "trunk-aarch64-unknown-linux-musl.tar.gz",
+        "e8e2a2bb423ce6702ab9f4f02f8c9ae99d790f0301f7634e986b2dd8706019cc",
+    ),
+    ("trunk-aarch64-apple-darwin.tar.gz", "764e299dd50d89442a4e96a236349f57961984b701e74d3dbdb39cd1c9f5101e"),
+    (
+        "trunk-x86_64-unknown-linux-musl.tar.gz",
+        "a67f4054b249fe9acc5fabc25de1aebf19783aca3ad6ff64bf34d7da44d0ea20",
+    ),
+    ("trunk-x86_64-apple-darwin.tar.gz", "f1ba0e3bbe24e0ae219c6d22c33e24e2825c1608dd27c2556e323495110f1a95"),
+    ("trunk-x86_64-pc-windows-msvc.zip", "cd6ac15b9daff0365e5695036791ef2ce3c63f61c014f5a8c532363266e4569c"),
+];
 const MDBOOK_VERSION: &str = "0.5.4";
 const BINARYEN_OF_CONDA: &str = "121";
 const BINARYEN_OF_NPM: &str = "132.0.0";
@@ -47,8 +64,16 @@ pub const TRUNK: Need = Need {
         Some(format!("{TRUNK_VERSION}, {}", project.shown(&path)))
     },
     get: |project| {
-        let ready_made = conda(project, "trunk", TRUNK_VERSION).or_else(|_| trunk_released(project));
-        ready_made.or_else(|_| trunk_built(project))
+        let check_starts = |()| {
+            trunk(project)
+                .map(drop)
+                .ok_or_else(|| Failure::new("The prebuilt Trunk does not start on this system."))
+        };
+        conda(project, "trunk", TRUNK_VERSION)
+            .and_then(check_starts)
+            .or_else(|_| trunk_released(project).and_then(check_starts))
+            .inspect_err(|failure| println!("{failure}"))
+            .or_else(|_| trunk_built(project))
     },
 };
 
@@ -139,18 +164,26 @@ pub fn conda(project: &Project, package: &str, version: &str) -> Outcome {
 
 /// Downloads the program that Trunk's makers have built for this system.
 fn trunk_released(project: &Project) -> Outcome {
-    let about = output(Command::new("rustc").arg("-vV")).unwrap_or_default();
-    let host = about.lines().find_map(|line| line.strip_prefix("host: ")).unwrap_or_default();
-    let archive = format!("trunk-{host}.{}", if cfg!(windows) { "zip" } else { "tar.gz" });
-    let (folder, file) = (project.tools("bin"), project.tools(&archive));
+    let (archive, sha256) =
+        trunk_archive(ARCH, OS).ok_or_else(|| Failure::new("No Trunk download is known for this system."))?;
+    let (folder, file) = (project.tools("bin"), project.tools(archive));
     fs::create_dir_all(&folder).map_err(Failure::io("Cannot create .tools/bin"))?;
     let mut curl = Command::new("curl");
     curl.args(["--fail", "--location", "--silent", "--show-error", "--connect-timeout", "10", "--output"]);
     curl.arg(&file)
         .arg(format!("https://github.com/trunk-rs/trunk/releases/download/v{TRUNK_VERSION}/{archive}"));
     run(&mut curl)?;
+    checksum::verify_sha256(&file, sha256)?;
     run(Command::new("tar").arg("-xf").arg(&file).arg("-C").arg(folder))?;
     fs::remove_file(file).map_err(Failure::io("Cannot remove Trunk's archive"))
+}
+
+/// Returns the name and checksum of Trunk's release archive for a system.
+fn trunk_archive(arch: &str, os: &str) -> Option<(&'static str, &'static str)> {
+    let os = if os == "macos" { "darwin" } else { os };
+    TRUNK_ARCHIVES
+        .into_iter()
+        .find(|(name, _)| name.starts_with(&format!("trunk-{arch}-")) && name.contains(os))
 }
 
 fn trunk_built(project: &Project) -> Outcome {
@@ -197,6 +230,15 @@ pub fn remove_build_folder(project: &Project) {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn the_trunk_archive_matches_the_system() {
+        let name = |arch, os| super::trunk_archive(arch, os).map(|(name, _)| name);
+        assert_eq!(name("x86_64", "linux"), Some("trunk-x86_64-unknown-linux-musl.tar.gz"));
+        assert_eq!(name("aarch64", "macos"), Some("trunk-aarch64-apple-darwin.tar.gz"));
+        assert_eq!(name("x86_64", "windows"), Some("trunk-x86_64-pc-windows-msvc.zip"));
+        assert_eq!([name("x86", "linux"), name("x86_64", "freebsd")], [None, None]);
+    }
+
     #[test]
     fn our_wasm_bindgen_is_of_the_version_that_the_page_uses() {
         let tool = include_str!("../wasm-bindgen/Cargo.toml");
