@@ -27,7 +27,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: node .github/release.mjs notes
-      - uses: actions/configure-pages@v5
+      - uses: actions/configure-pages@v6
         id: pages
 
   test:
@@ -64,7 +64,7 @@ jobs:
         with:
           python-version: "3.12"
       - uses: ./.github/actions/tools
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: tested
       - name: Compile for musl
@@ -99,7 +99,7 @@ jobs:
           docker run --rm --volume "$PWD/target/out:/out" python:3.12-alpine sh -ec \
             'pip install /out/wheels/*.whl; quorate verify raft/leader-crash; cp /usr/local/bin/quorate /out'
           node .github/release.mjs command target/out/quorate
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: command-${{ matrix.musl || matrix.os }}
           path: |
@@ -115,7 +115,7 @@ jobs:
         with:
           python-version: "3.12"
       - uses: ./.github/actions/tools
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: tested
       - run: python -m pip install build
@@ -127,7 +127,7 @@ jobs:
           python -m pip install --verbose target/out/wheels/*.tar.gz
           quorate site target/out/written
           cmp dist/embed.js target/out/written/embed.js
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: sdist
           path: target/out/wheels/*.tar.gz
@@ -138,7 +138,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/tools
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: tested
       - run: node .github/release.mjs crates
@@ -153,15 +153,15 @@ jobs:
       QUORATE_SITE: ${{ needs.prepare.outputs.site }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: tested
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: command-*
           merge-multiple: true
           path: target/out
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: sdist
           path: target/out/wheels
@@ -195,10 +195,10 @@ jobs:
           tar -czf target/out/downloads/site.tar.gz -C target/out/site/1 .
           cd target/out/downloads
           sha256sum -- *.* > SHA256SUMS
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/out/site
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packed
           path: |
@@ -218,7 +218,7 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
         id: deploy
 
   crates:
@@ -229,7 +229,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/tools
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: tested
       - run: node .github/release.mjs crates
@@ -253,7 +253,7 @@ jobs:
         with:
           node-version: ^24.5.0
           registry-url: https://registry.npmjs.org
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: packed
       # The commands come first: `quorate-playground` must never depend on a name that belongs to somebody else.
@@ -272,7 +272,7 @@ jobs:
     permissions:
       id-token: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: packed
       - uses: pypa/gh-action-pypi-publish@release/v1
@@ -289,7 +289,7 @@ jobs:
       packages: write
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: packed
       - run: |
@@ -311,7 +311,7 @@ jobs:
       contents: write
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: packed
       - run: |

@@ -36,7 +36,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/tools
       # With it, xtask gets Trunk, wasm-opt and Python ready-made.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - uses: Swatinem/rust-cache@v2
@@ -49,14 +49,14 @@ jobs:
         timeout-minutes: 105
         env:
           QUORATE_FIREFOX: ${{ matrix.firefox }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: failures-${{ matrix.id }}
           path: tests/browser/test-results
           if-no-files-found: ignore
       # A release publishes the files that were tested.
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: matrix.id == 'browser'
         with:
           name: tested
