@@ -61,6 +61,9 @@ addEventListener("error", ({ error, target }) => {
   if (target.rel === "stylesheet" && frame.host.look && !frame.host.isReady) notLoaded(`${target.href} could not be fetched.`);
 }, true);
 
+// Before iOS 18.3, a tap outside a menu closes it only if the tap has a listener (WebKit bug 267688).
+document.addEventListener("pointerdown", () => {});
+
 // The wasm cannot fetch its other parts, and has written why in its place.
 addEventListener("stopped", () => {
   const app = document.getElementById("app");

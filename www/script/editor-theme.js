@@ -15,7 +15,7 @@ const frame = EditorView.theme({
   ".cm-line": { paddingLeft: "8px" },
   ".cm-gutters": { border: "0", background: "var(--panel)", color: "var(--ink-3)" },
   ".cm-cause": marked("--accent"),
-  ".cm-defect": { ...marked("--bad"), textDecoration: "underline wavy var(--bad) 1px", textUnderlineOffset: "3px" },
+  ".cm-defect": { ...marked("--bad"), textDecorationLine: "underline", textDecorationStyle: "wavy", textDecorationColor: "var(--bad)", textDecorationThickness: "1px", textUnderlineOffset: "3px" },
   "&.cm-focused .cm-matchingBracket": { background: "none", outline: "1px solid var(--edge)" },
   ".cm-tooltip": { border: "1px solid var(--edge)", borderRadius: "6px", background: "var(--raised)", boxShadow: "0 6px 20px var(--shadow)" },
   ".cm-tooltip.cm-tooltip-autocomplete > ul": { fontFamily: "var(--mono)", maxHeight: "22em", borderRadius: "5px" },
