@@ -82,7 +82,8 @@ export function packNpm({ core, dist, commands, homepage, repository }, out) {
  * @param {string} homepage The address of the site, with a slash at its end.
  */
 export function setPublicAddress(folder, homepage) {
-  for (const page of ["", "book/quorums.html", "book/zh/quorums.html"]) {
+  const chapters = readdirSync(join(folder, "book"), { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".html"));
+  for (const page of ["", ...chapters.map((name) => `book/${name}`)]) {
     const address = new URL(page, homepage);
     /** @type {(tag: string, start: string, image: string) => string} */
     const absolute = (_, start, image) => `<meta property="og:url" content="${address}">${start}${new URL(image, address)}`;

@@ -105,6 +105,18 @@ for (const [folder, title, manual, other] of [["book/", "Why quorums work", "Man
   });
 }
 
+test("the playground and the chapters have the tags that Open Graph requires", FULL, async ({ baseURL }, info) => {
+  const site = info.outputPath("site");
+  cpSync(DIST, site, { recursive: true });
+  setPublicAddress(site, baseURL);
+  for (const path of ["", "book/exec.html", "book/zh/reference/commands.html"]) {
+    const tags = readFileSync(join(site, path || "index.html"), "utf8").matchAll(/property="og:(\w+)" content="([^"]+)"/g);
+    expect(Object.fromEntries([...tags].map((tag) => tag.slice(1)))).toMatchObject({
+      title: expect.any(String), type: expect.any(String), url: baseURL + path, image: `${baseURL}preview.png`,
+    });
+  }
+});
+
 for (const viewport of [PHONE, { width: 1366, height: 660 }]) {
   test(`the first screen at ${viewport.width} px has a running cluster that survives two crashes`, FULL, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: "no-preference" });
