@@ -70,7 +70,8 @@ pub(super) struct Options {
     /// number of nodes.
     #[arg(long, value_name = "N", conflicts_with = "nodes", value_parser = value_parser!(u8).range(1..=NODES_MAX as i64))]
     node_count: Option<u8>,
-    /// Inject random faults, as Maelstrom does.
+    /// Inject random partitions, as Maelstrom does. Its kill and pause faults are not supported: use a scenario
+    /// to crash or pause nodes.
     #[arg(long, value_name = "FAULT", value_enum)]
     nemesis: Option<Nemesis>,
     /// The mean duration of a partition, and the mean time between partitions, in seconds. The default is 10
