@@ -568,9 +568,9 @@ fn a_fault_that_is_named_as_a_cause_acts_on_the_deciding_round() {
                 .bars
                 .iter()
                 .zip([&*before, session.run()])
-                .filter(|(_, run)| run.plan().faults.contains(fault));
+                .filter(|(_, run)| run.faults().contains(fault));
             let acts =
-                runs.filter_map(|(bar, run)| Some(acts_on(fault, bar.as_ref()?, run))).any(|acts| acts);
+                runs.filter_map(|(bar, run)| Some(acts_on(&fault.to_released(), bar.as_ref()?, run))).any(|acts| acts);
             assert!(acts, "{fault:?} in “{}”\n{changed}", cause.text(Lang::En));
             checked.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
         }

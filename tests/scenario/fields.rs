@@ -21,7 +21,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
         }};
     }
     all!(
-        id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners cluster
+        id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners manner_overrides cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
         consecutive_values faults changes interventions claims beside story stagings captions sweep next handout recording
     )
@@ -47,7 +47,7 @@ struct Sample {
 fn samples() -> Vec<Sample> {
     let (liars, sites) = (json!([{"twin": "S5"}]), json!({"east": ["S1", "S2"], "west": ["S5"]}));
     let stop =
-        json!([{"crash": "S5", "from": 100, "clean": true}, {"crash": "S2", "from": 200, "power_cut": true}]);
+        json!([{"crash": "S5", "from": 100, "clean": true}, {"crash": "S2", "from": 200}, {"crash": "S2", "from": 200, "power_cut": true}]);
     let alone = [
         ("id", json!("raft/sample")),
         ("title", json!("A title")),
@@ -138,7 +138,7 @@ fn another_protocol_gets_all_but_what_is_said_and_what_is_the_first_ones_own() {
         let mut kept = differing(&without, &with);
         kept.retain(|member| !SAID.contains(member) && !own.contains(member));
         // Those of a fork are stored with the run's own.
-        kept.retain(|member| (field, *member) != ("beside", "other_manners"));
+        kept.retain(|member| field != "beside" || !["other_manners", "manner_overrides"].contains(member));
         let mut lost = differing(&with, &with.under(with.entry));
         lost.retain(|member| kept.contains(member));
         assert_eq!(lost, [].into(), "{field}");

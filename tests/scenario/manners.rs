@@ -3,10 +3,10 @@
 use quorate::ask::Run;
 use quorate::catalogue::find;
 use quorate::model::{Manner, NodeId, Time};
-use quorate::scenario::{Scenario, from_json, from_link, to_json, to_link};
+use quorate::scenario::{Planned, Scenario, from_json, from_link, to_json, to_link};
 use quorate::search::{Found, Schedules, Shrinker};
 use quorate::session::{Action, Edit, Session, Side};
-use quorate::sim::{Fault, FaultKind};
+use quorate::sim::{Fault, FaultKind, Kind};
 use quorate::sweep::{Axis, Sweep};
 use serde_json::json;
 
@@ -127,3 +127,41 @@ fn a_node_without_an_agent_pauses_whole_and_the_document_keeps_the_manner() {
     assert_eq!(manners(&raft), [(500, PowerCut), (600, Plain), (900, Plain)]);
     assert_eq!(manners(&raft.under(cut_and_frozen().entry)), manners(&cut_and_frozen()));
 }
+
+fn patroni(faults: serde_json::Value) -> Scenario {
+let document = json!({"version": 1, "protocol": "postgresql-patroni", "faults": faults});
+from_json(&document.to_string()).expect("a scenario") }
+
+/// Returns the times in ms of a run's records of one kind.
+fn times_of(kind: Kind, scenario: &Scenario) -> Vec<u64> { Run::of(scenario).cluster.trace().of_kind(kind).map(|(_, record)| record.at().0 / 1_000).collect() }
+
+#[test]
+fn an_agent_pause_and_a_full_pause_that_start_together_both_take_effect() {
+let agent = json!({"pause": "S1", "from": 500, "until": 900, "agent": true});
+for until in [700, 900] {
+let full = json!({"pause": "S1", "from": 500, "until": until});
+for (faults, expected) in [([&agent, &full], [Agent, Plain]), ([&full, &agent], [Plain, Agent])] {
+let scenario = patroni(json!(faults));
+assert_eq!(manners(&scenario), expected.map(|manner| (500, manner)));
+assert_eq!([Kind::Pause, Kind::Resume].map(|kind| times_of(kind, &scenario)), [[500], [until]]);
+for edit in [Edit::RemoveFault(0), Edit::EnableFault(0, false)] {
+let mut session = Session::new(scenario.clone(), None);
+session.apply(Action::Edit(edit, None));
+assert_eq!(manners(session.scenario()), [(500, expected[1])]);
+} } } }
+
+#[test]
+fn a_crash_and_a_power_failure_that_start_together_stay_distinct() {
+let power = json!({"crash": "S1", "from": 500, "until": 600, "power_cut": true});
+let scenario = patroni(json!([{"crash": "S1", "from": 500, "until": 900}, power]));
+assert_eq!(manners(&scenario), [(500, Plain), (500, PowerCut)]);
+assert_eq!(times_of(Kind::Boot, &scenario).last(), Some(&900)); }
+
+#[test]
+fn programs_can_write_to_the_released_fields() {
+let mut scenario = cut_and_frozen();
+scenario.faults[0].fault.until = None;
+scenario.stops.push((NodeId(2), Time::ms(900)));
+let fault = Fault { kind: FaultKind::Pause { node: NodeId(1) }, from: Time::ms(600), until: None };
+scenario.faults.push(Planned { fault, enabled: true });
+assert_eq!(manners(&scenario), [(500, PowerCut), (600, Agent), (900, Clean), (600, Plain)]); }

@@ -45,7 +45,7 @@ pub fn is_stuck(run: &dyn Cluster, missed: &Stuck) -> bool {
 
 /// Whether no node has what it needs at the end of a run, or once the faults of that time have ended.
 fn has_lost_quorum(run: &dyn Cluster) -> bool {
-    let lasting = run.plan().faults.iter().filter(|fault| fault.lasts_at(run.end()));
+    let lasting = run.faults().iter().filter(|fault| fault.lasts_at(run.end()));
     let repaired = lasting.filter_map(|fault| fault.until).fold(run.end(), Time::max);
     let needs_quorum = run.write_paths().iter().any(|change| change.path.phases != 0);
     let can_serve =

@@ -19,7 +19,7 @@ use crate::model::{
     TreeOp, Value,
 };
 use crate::sim::{
-    Asks, ClientPlan, Cluster, Continuation, FAILURES_MAX, Fault, FaultKind, Operation, Plan, Recorder,
+    Asks, ClientPlan, Cluster, Continuation, FAILURES_MAX, FaultSpec, FaultType, Operation, Plan, Recorder,
 };
 
 /// The most steps of an experiment for each node, counting from 5 to 25 nodes, unless the run itself has more events.
@@ -42,7 +42,7 @@ pub(super) fn begin(run: &dyn Cluster) -> Check {
     if plan.timers_by_hand || run.computed() < end {
         return known(Service::Untested);
     }
-    let begun = || plan.faults.iter().filter(|fault| fault.from <= end);
+    let begun = || run.faults().iter().filter(|fault| fault.from <= end);
     let is_faulty = begun().any(|fault| fault.lasts_at(end));
     let calm = begun().map(|fault| fault.from).fold(plan.calm_from(end), Time::max);
     let is_undisturbed = !is_faulty && plan.rule.liars().is_empty() && run.overdue().is_empty();
@@ -103,8 +103,8 @@ pub(super) fn begin(run: &dyn Cluster) -> Check {
 }
 
 /// The time at which a fault has ended, and the messages that it has delayed have arrived; `None` if it is permanent.
-fn repair_time(fault: &Fault) -> Option<Time> {
-    let FaultKind::Slow { extra, .. } = &fault.kind else { return fault.until };
+fn repair_time(fault: &FaultSpec) -> Option<Time> {
+    let FaultType::Slow { extra, .. } = &fault.kind else { return fault.until };
     Some(fault.until? + extra.seldom_exceeded(true))
 }
 

@@ -5,13 +5,12 @@ use crate::sim::{Cluster, Reach, Weather};
 
 /// Whether a node is neither down nor paused at a time.
 pub(super) fn is_up(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
-    Reach::new(run.plan(), &Weather::at(run.plan(), at)).up.contains(node)
+    Reach::new(run.plan(), &Weather::at(run, at)).up.contains(node)
 }
 
 /// Whether a node and those that it can exchange messages with at a time are a quorum of every phase.
 pub(super) fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
-    let (rule, circle) =
-        (run.rule_last(node), Reach::new(run.plan(), &Weather::at(run.plan(), at)).peers(node));
+    let (rule, circle) = (run.rule_last(node), Reach::new(run.plan(), &Weather::at(run, at)).peers(node));
     !circle.is_empty()
         && (0..rule.phases()).all(|phase| rule.is_quorum(phase, circle))
         && may_be_primary(run, circle)

@@ -84,7 +84,7 @@ pub use spec::{
 };
 pub use standing::{Fate, PropertyKind, Standing, Stuck, Undecided};
 pub use time::{LocalTime, Span, SpanRange, Time};
-pub use topology::{Heeds, Latency, Manner, Manners, PRIORITY_USUAL, Site, Topology};
+pub use topology::{FaultKey, Heeds, Latency, Manner, Manners, PRIORITY_USUAL, Site, Topology};
 pub use transaction::{Stored, Transaction, TransactionStage};
 pub use tree::{DEPTH_MAX, NAMES, Path, TreeOp};
 pub use version_vector::{Context, Version, VersionVector};

@@ -47,6 +47,21 @@ pub struct Manners {
     pub clean: Vec<(NodeId, Time)>,
     /// The faults of any other manner that is not plain.
     pub others: Vec<(NodeId, Time, Manner)>,
+    /// The manners of faults that their node and start time do not identify.
+    pub overrides: Vec<(FaultKey, Manner)>,
+}
+
+/// Identifies one crash or pause in a list of released faults.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct FaultKey {
+    pub(crate) node: NodeId,
+    /// Whether the crash erases the disk, or `None` for a pause.
+    pub(crate) amnesia: Option<bool>,
+    pub(crate) from: Time,
+    pub(crate) until: Option<Time>,
+    /// The number of equal faults earlier in the list.
+    pub(crate) occurrence: usize,
 }
 
 /// All that is known of a cluster's nodes besides their votes. A run finds it in its [`Rule`](super::Rule).
@@ -70,6 +85,8 @@ pub struct Topology {
     /// The faults that are neither plain nor clean stops, each by its node and its start.
     #[doc(hidden)]
     pub other_manners: Vec<(NodeId, Time, Manner)>,
+    /// See [`Manners::overrides`].
+    manner_overrides: Vec<(FaultKey, Manner)>,
     /// Whether clients leave no values between their own for manual requests.
     #[doc(hidden)]
     pub consecutive_values: bool,
@@ -154,21 +171,15 @@ impl Topology {
         self.stops.contains(&(node, at))
     }
 
-    /// Whether the crash or pause of a node at this time has a manner other than a clean stop.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn has_manner(&self, node: NodeId, at: Time, manner: Manner) -> bool {
-        self.other_manners.contains(&(node, at, manner))
-    }
-
     /// The manners of the run's faults.
     pub(crate) fn manners(&self) -> Manners {
-        Manners { clean: self.stops.clone(), others: self.other_manners.clone() }
+        let overrides = self.manner_overrides.clone();
+        Manners { clean: self.stops.clone(), others: self.other_manners.clone(), overrides }
     }
 
     #[doc(hidden)]
-    pub fn set_manners(&mut self, Manners { clean, others }: Manners) {
-        (self.stops, self.other_manners) = (clean, others);
+    pub fn set_manners(&mut self, Manners { clean, others, overrides }: Manners) {
+        (self.stops, self.other_manners, self.manner_overrides) = (clean, others, overrides);
     }
 }
 

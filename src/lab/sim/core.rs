@@ -15,6 +15,7 @@ use crate::model::{
     SpanRange, Spec, Time, Weight,
 };
 use crate::quorum::Rule;
+use crate::sim::FaultSpec;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -59,6 +60,8 @@ pub(super) struct Leg {
 #[derive(Clone, Debug)]
 pub(super) struct Core {
     pub(super) plan: Arc<Plan>,
+    /// The plan's faults, converted once at the start of the run.
+    pub(super) faults: Arc<[FaultSpec]>,
     pub(super) hands: Arc<Hands>,
     pub(super) now: Time,
     pub(super) events: u32,
@@ -81,7 +84,11 @@ pub(super) struct Core {
 
 impl Core {
     /// The start of a run. `retries` says whether clients may repeat a change at another node.
-    pub(super) fn new(plan: Arc<Plan>, spec: &Spec, retries: bool) -> Self {
+    pub(super) fn new(plan: Arc<Plan>, spec: &Spec, retries: bool, has_agent: bool) -> Self {
+        let mut faults = plan.fault_specs();
+        if !has_agent {
+            faults.iter_mut().for_each(|fault| fault.kind.widen_agent_pause());
+        }
         let nodes = plan.rule.nodes();
         let clock = |node: usize| plan.clocks.get(node).copied().unwrap_or_default();
         let writers = plan.clients.len() as u32 + u32::from(!plan.rule.topology().consecutive_values);
@@ -94,6 +101,7 @@ impl Core {
         };
         let clients = plans.map(client).collect();
         let mut core = Self {
+            faults: faults.into(),
             hands: Arc::new(Hands::new(&plan.interventions)),
             now: Time(0),
             events: 0,
@@ -108,7 +116,7 @@ impl Core {
             files: Vec::new(),
             plan: Arc::clone(&plan),
         };
-        for which in 0..plan.faults.len() as u16 {
+        for which in 0..core.faults.len() as u16 {
             core.schedule_fault(which);
         }
         for (which, hand) in plan.interventions.iter().enumerate() {
@@ -136,7 +144,7 @@ impl Core {
 
     /// Schedules the start and the end of a fault of the plan.
     pub(super) fn schedule_fault(&mut self, which: u16) {
-        let (fault, rank) = (&self.plan.faults[usize::from(which)], 2 * u32::from(which));
+        let (fault, rank) = (&self.faults[usize::from(which)], 2 * u32::from(which));
         self.queue.push_ranked(fault.from, rank, Event::Fault { which, opens: true });
         if let Some(until) = fault.until {
             self.queue.push_ranked(until, rank + 1, Event::Fault { which, opens: false });
@@ -296,7 +304,7 @@ impl Core {
         let Some((from, to)) = link else { return (near, Leg::default()) };
         let law = self.network.distances.of(from, to).unwrap_or(&self.plan.network.delay);
         let mut takes = law.draw(&mut stream);
-        for law in self.weather.extra(&self.plan.faults, from, to) {
+        for law in self.weather.added_delays(from, to) {
             takes.0 += law.draw(&mut stream).0;
         }
         let cut = self.weather.cuts(from, to);

@@ -1,87 +1,9 @@
-//! Failures as data: faults with a time window that can be moved, resized and switched off, and interventions
-//! on single messages and nodes.
+//! Manual interventions on messages and nodes, and the combined effect of the faults that are active.
 
 use super::delay::Delay;
 use super::name::Which;
-use crate::model::{Manner, NodeId, NodeSet, Op, Span, Time};
-
-/// A fault and the time window in which it lasts.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Fault {
-    /// The kind of fault, with its parameters.
-    pub kind: FaultKind,
-    /// The start of the fault.
-    pub from: Time,
-    /// The end of the fault; `None` if it lasts to the end of the run.
-    pub until: Option<Time>,
-}
-
-impl Fault {
-    /// The fault with another start and the same length.
-    #[must_use]
-    pub fn moved_to(&self, from: Time) -> Self {
-        let until = self.until.map(|until| from + (until - self.from));
-        Self { from, until, ..self.clone() }
-    }
-
-    /// Whether it has begun at a time, and not yet ended.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn lasts_at(&self, at: Time) -> bool {
-        self.from <= at && self.until.is_none_or(|until| at < until)
-    }
-}
-
-/// The kinds of faults.
-#[derive(Clone, Debug, PartialEq)]
-pub enum FaultKind {
-    /// A node stops, loses everything that is not on disk, and starts again at the end of the window.
-    Crash {
-        /// The node.
-        node: NodeId,
-        /// Whether it loses its disk as well.
-        amnesia: bool,
-    },
-    /// A node stands still and keeps its state; at the end it handles the input that has arrived meanwhile.
-    Pause {
-        /// The node.
-        node: NodeId,
-    },
-    /// The cluster splits into groups that cannot reach each other. Nodes that are in none of
-    /// these groups form one more.
-    Partition {
-        /// The groups.
-        groups: Vec<NodeSet>,
-    },
-    /// Messages from some nodes to others are lost, in this direction only.
-    Cut {
-        /// The senders.
-        from: NodeSet,
-        /// The recipients.
-        to: NodeSet,
-    },
-    /// Messages from some nodes to others take longer.
-    Slow {
-        /// The senders.
-        from: NodeSet,
-        /// The recipients.
-        to: NodeSet,
-        /// The additional delay.
-        extra: Delay,
-    },
-    /// All links lose messages.
-    Loss {
-        /// The share of messages lost, in parts per million.
-        ppm: u32,
-    },
-    /// The clocks of some nodes jump, and jump back at the end of the window.
-    Jump {
-        /// The nodes.
-        nodes: NodeSet,
-        /// The length of the jump in ms; negative if the clocks are set back.
-        by_ms: i32,
-    },
-}
+use crate::model::{NodeId, NodeSet, Op, Span, Time};
+use crate::sim::{FaultSpec, FaultType};
 
 /// An intervention by hand on one message or one node.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -207,12 +129,12 @@ pub struct Weather {
     open: Vec<u16>,
     /// For each sender, the nodes that do not receive its messages.
     unreachable: Vec<NodeSet>,
-    /// The open faults that slow links down, by their index in the list.
-    slow: Vec<u16>,
+    /// The senders, receivers and added delay of each active slowdown.
+    slow: Vec<(NodeSet, NodeSet, Delay)>,
     /// The additional loss on every link, in parts per million.
     loss_ppm: u32,
-    /// The nodes that are down or paused.
-    stopped: NodeSet,
+    crashed: NodeSet,
+    paused: NodeSet,
 }
 
 impl Weather {
@@ -222,21 +144,20 @@ impl Weather {
         Self { unreachable: vec![NodeSet::EMPTY; nodes], ..Self::default() }
     }
 
-    /// The faults of a plan that are in effect at a time. The pause of an agent stops no node, and is left out.
+    /// Returns the faults of a run that are active at time `at`.
     #[doc(hidden)]
     #[must_use]
-    pub fn at(plan: &super::Plan, at: Time) -> Self {
-        let mut weather = Self::new(plan.rule.nodes());
-        for (fault, which) in plan.faults.iter().zip(0..) {
-            if fault.lasts_at(at) && plan.manner(fault) != Manner::Agent {
-                weather.turn(&plan.faults, which, true);
-            }
+    pub fn at(run: &dyn super::Cluster, at: Time) -> Self {
+        let mut active = Self::new(run.rule().nodes());
+        for (_, which) in run.faults().iter().zip(0..).filter(|(fault, _)| fault.lasts_at(at)) {
+            active.set_active(run.faults(), which, true);
         }
-        weather
+        active
     }
 
-    /// Opens or closes the fault with the index `which`.
-    pub fn turn(&mut self, faults: &[Fault], which: u16, opens: bool) {
+    /// Starts or ends the fault at index `which`.
+    #[doc(hidden)]
+    pub fn set_active(&mut self, faults: &[FaultSpec], which: u16, opens: bool) {
         if opens {
             self.open.push(which);
         } else {
@@ -246,10 +167,10 @@ impl Weather {
         let everyone = NodeSet::full(nodes);
         self.unreachable.fill(NodeSet::EMPTY);
         self.slow.clear();
-        (self.loss_ppm, self.stopped) = (0, NodeSet::EMPTY);
+        (self.loss_ppm, self.crashed, self.paused) = (0, NodeSet::EMPTY, NodeSet::EMPTY);
         for open in &self.open {
             match &faults[usize::from(*open)].kind {
-                FaultKind::Partition { groups } => {
+                FaultType::Partition { groups } => {
                     let grouped = groups.iter().fold(NodeSet::EMPTY, |all, group| all.or(*group));
                     let rest = everyone.minus(grouped);
                     for group in groups.iter().chain([&rest]) {
@@ -259,16 +180,17 @@ impl Weather {
                         }
                     }
                 }
-                FaultKind::Cut { from, to } => {
+                FaultType::Cut { from, to } => {
                     for node in from.iter().filter(|node| node.index() < nodes) {
                         let lost = &mut self.unreachable[node.index()];
                         *lost = lost.or(*to);
                     }
                 }
-                FaultKind::Slow { .. } => self.slow.push(*open),
-                FaultKind::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
-                FaultKind::Crash { node, .. } | FaultKind::Pause { node } => _ = self.stopped.insert(*node),
-                FaultKind::Jump { .. } => {}
+                FaultType::Slow { from, to, extra } => self.slow.push((*from, *to, extra.clone())),
+                FaultType::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
+                FaultType::Crash { node, .. } => _ = self.crashed.insert(*node),
+                FaultType::Pause { node } => _ = self.paused.insert(*node),
+                FaultType::AgentPause { .. } | FaultType::Jump { .. } => {}
             }
         }
     }
@@ -293,36 +215,28 @@ impl Weather {
 
     /// The nodes that are down or paused.
     pub(super) const fn stopped(&self) -> NodeSet {
-        self.stopped
+        self.crashed.or(self.paused)
     }
 
-    /// The distributions of the additional delays on a link.
-    pub fn extra<'a>(
-        &'a self,
-        faults: &'a [Fault],
-        from: NodeId,
-        to: NodeId,
-    ) -> impl Iterator<Item = &'a Delay> {
-        self.slow.iter().filter_map(move |which| {
-            let FaultKind::Slow { from: senders, to: receivers, extra } = &faults[usize::from(*which)].kind
-            else {
-                return None;
-            };
-            (senders.contains(from) && receivers.contains(to)).then_some(extra)
-        })
+    /// Returns the distributions of the delays that active faults add to a link.
+    pub(super) fn added_delays(&self, from: NodeId, to: NodeId) -> impl Iterator<Item = &Delay> {
+        self.slow
+            .iter()
+            .filter(move |(senders, receivers, _)| senders.contains(from) && receivers.contains(to))
+            .map(|(.., delay)| delay)
     }
 
-    /// Whether an open fault keeps a node down: a crash if `crash` is set, otherwise a pause.
+    /// Returns whether an active crash keeps `node` down.
+    #[doc(hidden)]
     #[must_use]
-    pub fn holds(&self, faults: &[Fault], node: NodeId, crash: bool) -> bool {
-        self.open.iter().any(|which| match faults[usize::from(*which)].kind {
-            FaultKind::Crash { node: down, .. } => crash && down == node,
-            FaultKind::Pause { node: still } => !crash && still == node,
-            FaultKind::Partition { .. }
-            | FaultKind::Cut { .. }
-            | FaultKind::Slow { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => false,
-        })
+    pub fn is_crashed(&self, node: NodeId) -> bool {
+        self.crashed.contains(node)
+    }
+
+    /// Returns whether an active fault pauses all of `node`, not just its agent.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_paused(&self, node: NodeId) -> bool {
+        self.paused.contains(node)
     }
 }

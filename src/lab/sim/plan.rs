@@ -4,9 +4,11 @@ use super::change::Change;
 use super::clients::ClientPlan;
 use super::clock::Clock;
 use super::delay::Delay;
-use super::faults::{Fault, FaultKind, Intervention};
+use super::faults::Intervention;
+use super::released_faults::Fault;
 use crate::model::{NodeSet, Span, Term, Time};
 use crate::quorum::Rule;
+use crate::sim::FaultType;
 
 /// The number of messages between nodes that an answer, or another goal, may need one after another.
 const HOPS: u64 = 12;
@@ -142,15 +144,9 @@ impl Plan {
             | Intervention::PutOff { .. }
             | Intervention::Propose { .. } => 0,
         });
-        let slow = self.faults.iter().map(|fault| match &fault.kind {
-            FaultKind::Slow { extra, .. } if fault.until.is_none() => extra.seldom_exceeded(true).0,
-            FaultKind::Slow { .. }
-            | FaultKind::Crash { .. }
-            | FaultKind::Pause { .. }
-            | FaultKind::Partition { .. }
-            | FaultKind::Cut { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => 0,
+        let slow = self.fault_specs().into_iter().map(|fault| match (fault.kind, fault.until) {
+            (FaultType::Slow { extra, .. }, None) => extra.seldom_exceeded(true).0,
+            _ => 0,
         });
         let added = by_hand.max().unwrap_or(0) + slow.max().unwrap_or(0);
         // One of the messages is given an extremely long delay: on a link that keeps the order, all
@@ -174,18 +170,12 @@ impl Plan {
 
     /// The extra time, in µs, that timers and leases take because clocks jump back while they run.
     fn put_back(&self) -> u64 {
-        let jumps = self.faults.iter().map(|fault| match fault.kind {
+        let jumps = self.fault_specs().into_iter().map(|fault| match (fault.kind, fault.until) {
             // A clock that jumped ahead jumps back when the fault ends.
-            FaultKind::Jump { by_ms, .. } if by_ms < 0 || fault.until.is_some() => {
+            (FaultType::Jump { by_ms, .. }, until) if by_ms < 0 || until.is_some() => {
                 by_ms.unsigned_abs().into()
             }
-            FaultKind::Jump { .. }
-            | FaultKind::Slow { .. }
-            | FaultKind::Crash { .. }
-            | FaultKind::Pause { .. }
-            | FaultKind::Partition { .. }
-            | FaultKind::Cut { .. }
-            | FaultKind::Loss { .. } => 0u64,
+            _ => 0u64,
         });
         let back = Span::ms(jumps.sum());
         self.clocks.iter().map(|clock| clock.true_span(back)).fold(back, Span::max).0
@@ -196,17 +186,8 @@ impl Plan {
     /// change at another node.
     #[must_use]
     pub fn asking(&self, retries: bool) -> Span {
-        let gone = self.faults.iter().filter(|fault| fault.until.is_none());
-        let gone: NodeSet = gone
-            .filter_map(|fault| match fault.kind {
-                FaultKind::Crash { node, .. } | FaultKind::Pause { node } => Some(node),
-                FaultKind::Partition { .. }
-                | FaultKind::Cut { .. }
-                | FaultKind::Slow { .. }
-                | FaultKind::Loss { .. }
-                | FaultKind::Jump { .. } => None,
-            })
-            .collect();
+        let permanent = self.fault_specs().into_iter().filter(|fault| fault.until.is_none());
+        let gone: NodeSet = permanent.filter_map(|fault| fault.kind.node()).collect();
         let retry = self.clients.iter().map(|client| self.patience(client, retries).0).max().unwrap_or(0);
         let way = self.network.clients.seldom_exceeded(true).0;
         Span(2 * way + retry * (2 + gone.len() as u64))
@@ -220,18 +201,12 @@ impl Plan {
         let least = if retries { 0 } else { self.way(false).saturating_mul(HOPS) };
         let wait = client.retry.max(Span(least));
         let Some(at) = client.stands() else { return wait };
+        let faults = self.fault_specs();
         let slow = |asking: bool| {
-            let extra = self.faults.iter().filter_map(|fault| match &fault.kind {
-                FaultKind::Slow { from, to, extra } => {
-                    let ends = if asking { from } else { to };
-                    ends.contains(at).then(|| extra.seldom_exceeded(false).0)
-                }
-                FaultKind::Crash { .. }
-                | FaultKind::Pause { .. }
-                | FaultKind::Partition { .. }
-                | FaultKind::Cut { .. }
-                | FaultKind::Loss { .. }
-                | FaultKind::Jump { .. } => None,
+            let extra = faults.iter().filter_map(|fault| {
+                let FaultType::Slow { from, to, extra } = &fault.kind else { return None };
+                let ends = if asking { from } else { to };
+                ends.contains(at).then(|| extra.seldom_exceeded(false).0)
             });
             extra.max().unwrap_or(0)
         };

@@ -81,8 +81,7 @@ impl<'a> Reach<'a> {
         let loss = if self.plan.network.fifo { self.loss_ppm() } else { 0 };
         let resends = loss.checked_div(PPM - loss).map_or(RESENDS_MAX, |mean| mean.min(RESENDS_MAX));
         let one_way = |from, to| {
-            let extra =
-                self.faults.extra(&self.plan.faults, from, to).map(|delay| delay.seldom_exceeded(false).0);
+            let extra = self.faults.added_delays(from, to).map(|delay| delay.seldom_exceeded(false).0);
             self.plan.link_delay(from, to).seldom_exceeded(false).0 * u64::from(1 + 2 * resends)
                 + extra.sum::<u64>()
         };

@@ -2,8 +2,8 @@
 //! at, moved and removed.
 
 use super::delay::Delay;
-use super::faults::{Fault, FaultKind};
 use super::random::{Force, Stream};
+use super::released_faults::{Fault, FaultKind};
 use crate::model::{NodeId, NodeSet, Time};
 
 /// Draws `count` faults between `from` and `until`, of every kind except the loss of a disk, which no

@@ -23,6 +23,7 @@ use crate::model::{
     Stuck, Time, Undecided, Violation,
 };
 use crate::quorum::Rule;
+use crate::sim::FaultSpec;
 use std::cell::RefCell;
 use std::sync::Arc;
 
@@ -64,6 +65,11 @@ pub trait Cluster {
     fn spec(&self) -> &'static Spec;
     /// The conditions of the run.
     fn plan(&self) -> &Plan;
+    /// Returns the faults of the run, in the same order as in its plan.
+    #[doc(hidden)]
+    fn faults(&self) -> &[FaultSpec] {
+        self.plan().interned_fault_specs()
+    }
     /// Whether the protocol can change the quorum rule through its own messages.
     fn reconfigures(&self) -> bool;
     /// The quorum rule at the start.
@@ -395,6 +401,10 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn plan(&self) -> &Plan {
         self.head.plan()
+    }
+
+    fn faults(&self) -> &[FaultSpec] {
+        self.head.faults()
     }
 
     fn reconfigures(&self) -> bool {

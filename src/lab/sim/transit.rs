@@ -47,7 +47,7 @@ impl Transit {
             lost = Some(Loss::Chance);
         }
         let is_duplicated = !network.fifo && stream.chance(network.duplicate_ppm);
-        for extra in weather.extra(&plan.faults, from, to) {
+        for extra in weather.added_delays(from, to) {
             delay.0 += extra.draw(stream).0;
         }
         if weather.cuts(from, to) {

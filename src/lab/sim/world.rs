@@ -29,6 +29,7 @@ use crate::model::{
     Command, Durable, Effect, Effects, Gathering, Input, Inspection, Key, NodeId, NodeSet, Op, Protocol,
     RequestId, Span, Time, TimerKind, Tone, Turn, WritePath,
 };
+use crate::sim::FaultSpec;
 use std::sync::Arc;
 
 /// The approximate limit of the size of the copies on which the answers of one frame are tried, in bytes.
@@ -78,7 +79,7 @@ impl<P: Protocol> World<P> {
     /// A cluster in which all nodes have just started, before any other event.
     #[must_use]
     pub fn new(plan: Arc<Plan>, config: Arc<P::Config>, recorder: Option<&mut Recorder>) -> Self {
-        let core = Core::new(plan, P::spec_in(&config), P::RETRIES);
+        let core = Core::new(plan, P::spec_in(&config), P::RETRIES, P::AGENT.is_some());
         let mut out = Effects::default();
         let latest = core.plan.logs.iter().flatten().copied().max();
         let identity = |node| core.plan.rule.identity(node);
@@ -206,6 +207,10 @@ impl<P: Protocol> World<P> {
     #[must_use]
     pub fn plan(&self) -> &Arc<Plan> {
         &self.core.plan
+    }
+
+    pub(super) fn faults(&self) -> &[FaultSpec] {
+        &self.core.faults
     }
 
     /// The protocol's configuration.

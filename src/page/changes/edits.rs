@@ -73,10 +73,10 @@ fn describe(
             text.with(lang, &[("name", &flaw.name)])
         }
         Deviation::Fault(indices) => item(indices, &|scenario, index| {
-            let planned = &scenario.faults[index];
+            let fault = &scenario.fault_specs()[index];
             host.fault_name(
-                &names::window(&planned.fault, scenario.instances(), planned.enabled, lang),
-                scenario.manner(&planned.fault),
+                &names::fault_with_times(fault, scenario.instances(), fault.enabled, lang),
+                &fault.kind,
                 lang,
             )
         }),

@@ -4,7 +4,8 @@ use super::Host;
 use crate::words;
 use crate::words::manner_text;
 use quorate::model::picture::Layout;
-use quorate::model::{Lang, Manner, Names, NodeId, NodeSet, Setting, SettingKind, SettingValue};
+use quorate::model::{Lang, Names, NodeId, NodeSet, Setting, SettingKind, SettingValue};
+use quorate::sim::FaultType;
 use std::rc::Rc;
 
 /// The most nodes that are named.
@@ -100,8 +101,8 @@ impl Host {
     }
 
     /// The name of a fault, with the names of its nodes. It says if the fault has a manner.
-    pub(crate) fn fault_name(&self, name: &str, manner: Manner, lang: Lang) -> String {
-        let note = manner_text(manner).map(|text| format!(" ({})", text.get(lang)));
+    pub(crate) fn fault_name(&self, name: &str, kind: &FaultType, lang: Lang) -> String {
+        let note = manner_text(kind).map(|text| format!(" ({})", text.get(lang)));
         self.named(name) + &note.unwrap_or_default()
     }
 

@@ -12,7 +12,7 @@ use crate::words::{self, say};
 use quorate::model::{Lang, Lie, NodeId, NodeSet, Text, Time};
 use quorate::scenario::JUMP_MAX;
 use quorate::session::{Action, Edit, Selection};
-use quorate::sim::{Fault, FaultKind, Intervention};
+use quorate::sim::{FaultSpec, FaultType, Intervention};
 use quorate::view::names;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -46,10 +46,10 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
     };
     let fault = |place: usize| {
         let chosen = selected == Selection::Fault(place);
-        let planned = &scenario.faults[place];
+        let Some(fault) = scenario.fault_spec(place) else { return Html::default() };
         html! {
             <li key={place}>
-                <FaultCard host={host.clone()} {lang} {place} {chosen} nodes={count} fault={planned.fault.clone()} enabled={planned.enabled} />
+                <FaultCard host={host.clone()} {lang} {place} {chosen} nodes={count} fault={fault.clone()} enabled={fault.enabled} />
             </li>
         }
     };
@@ -153,13 +153,13 @@ struct FaultCardProps {
     place: usize,
     chosen: bool,
     nodes: usize,
-    fault: Fault,
+    fault: FaultSpec,
     enabled: bool,
 }
 
 impl FaultCardProps {
-    fn set(&self, fault: Fault, gesture: Option<u32>) {
-        self.host.act(Action::Edit(Edit::SetFault(self.place, fault), gesture));
+    fn set(&self, fault: FaultSpec, gesture: Option<u32>) {
+        self.host.act(Action::Edit(Edit::SetFault(self.place, fault.to_released()), gesture));
     }
 }
 
@@ -167,8 +167,8 @@ impl FaultCardProps {
 fn FaultCard(props: &FaultCardProps) -> Html {
     let FaultCardProps { host, lang, place, chosen, fault, enabled, .. } = props;
     let (place, chosen, lang) = (*place, *chosen, *lang);
-    let manner = host.read(|session| session.scenario().manner(fault));
-    let name = host.fault_name(&names::window(fault, props.nodes, true, lang), manner, lang);
+
+    let name = host.fault_name(&names::fault_with_times(fault, props.nodes, true, lang), &fault.kind, lang);
     let select = {
         let host = host.clone();
         let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
@@ -208,7 +208,7 @@ fn form(props: &FaultCardProps) -> Html {
         let props = props.clone();
         Callback::from(move |ms: Option<f64>| {
             let until = ms.map(|ms| Time((ms * 1e3) as u64));
-            props.set(Fault { until, ..props.fault.clone() }, None);
+            props.set(props.fault.with_end(until), None);
         })
     };
     let from = words::FROM_TIME.get(lang);
@@ -233,9 +233,9 @@ fn target(props: &FaultCardProps) -> Html {
     let kind = props.fault.kind.clone();
     let set = {
         let props = props.clone();
-        move |kind: FaultKind, gesture| props.set(Fault { kind, ..props.fault.clone() }, gesture)
+        move |kind: FaultType, gesture| props.set(props.fault.with_kind(kind), gesture)
     };
-    let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultKind>| {
+    let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultType>| {
         let set = set.clone();
         let options =
             NodeId::all(props.nodes).map(|node| AttrValue::from(props.host.name(node))).collect::<Vec<_>>();
@@ -247,64 +247,62 @@ fn target(props: &FaultCardProps) -> Html {
             </div>
         }
     };
-    let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultKind>| {
+    let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultType>| {
         let set = set.clone();
         let change = Callback::from(move |nodes| set(make(nodes), None));
         html! { <NodeChecks host={props.host.clone()} label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
     };
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
     match kind {
-        FaultKind::Crash { node, amnesia } => {
+        FaultType::Crash { node, amnesia, shutdown } => {
             let switch = {
                 let set = set.clone();
-                Callback::from(move |amnesia| set(FaultKind::Crash { node, amnesia }, None))
+                Callback::from(move |amnesia| set(FaultType::Crash { node, amnesia, shutdown }, None))
             };
             html! {
                 <div>
-                    { node_picker(node, Rc::new(move |node| FaultKind::Crash { node, amnesia })) }
+                    { node_picker(node, Rc::new(move |node| FaultType::Crash { node, amnesia, shutdown })) }
                     <Toggle label={words::LOSES_DISK.get(lang)} on={amnesia} on_switch={switch} />
                 </div>
             }
         }
-        FaultKind::Pause { node } => html! {
-            <div>{ node_picker(node, Rc::new(|node| FaultKind::Pause { node })) }</div>
-        },
-        FaultKind::Partition { groups } => {
+        FaultType::Partition { groups } => {
             let group = |place: usize| {
                 let all = groups.clone();
                 let with = move |nodes| {
                     // A node belongs to only one group.
                     let mut groups: Vec<NodeSet> = all.iter().map(|group| group.minus(nodes)).collect();
                     groups[place] = nodes;
-                    FaultKind::Partition { groups }
+                    FaultType::Partition { groups }
                 };
                 set_picker(words::GROUP_A, groups[place], Rc::new(with))
             };
             html! { <div>{ for (0..groups.len()).map(group) }</div> }
         }
-        FaultKind::Cut { from, to } => html! {
+        FaultType::Cut { from, to } => html! {
             <div>
-                { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Cut { from, to })) }
-                { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Cut { from, to })) }
+                { set_picker(words::SENDERS, from, Rc::new(move |from| FaultType::Cut { from, to })) }
+                { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultType::Cut { from, to })) }
             </div>
         },
-        FaultKind::Slow { from, to, extra } => {
+        FaultType::Slow { from, to, extra } => {
             let change = {
                 let set = set.clone();
-                Callback::from(move |(extra, gesture)| set(FaultKind::Slow { from, to, extra }, gesture))
+                Callback::from(move |(extra, gesture)| set(FaultType::Slow { from, to, extra }, gesture))
             };
             let (one, other) = (extra.clone(), extra.clone());
             html! {
                 <div>
-                    { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Slow { from, to, extra: one.clone() })) }
-                    { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Slow { from, to, extra: other.clone() })) }
+                    { set_picker(words::SENDERS, from, Rc::new(move |from| FaultType::Slow { from, to, extra: one.clone() })) }
+                    { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultType::Slow { from, to, extra: other.clone() })) }
                     <DelayEditor host={props.host.clone()} label={words::SLOWER_BY.get(lang)} delay={extra} {lang} on_change={change} />
                 </div>
             }
         }
-        FaultKind::Loss { ppm } => {
+        FaultType::Loss { ppm } => {
             let text = words::percent_ppm(ppm);
             let slide = Callback::from(move |(value, gesture): (u64, u32)| {
-                set(FaultKind::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
+                set(FaultType::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
             });
             html! {
                 <div class="row">
@@ -316,17 +314,17 @@ fn target(props: &FaultCardProps) -> Html {
                 </div>
             }
         }
-        FaultKind::Jump { nodes, by_ms } => {
+        FaultType::Jump { nodes, by_ms } => {
             let change = {
                 let set = set.clone();
                 Callback::from(move |ms: Option<f64>| {
-                    set(FaultKind::Jump { nodes, by_ms: ms.unwrap_or(0.0) as i32 }, None);
+                    set(FaultType::Jump { nodes, by_ms: ms.unwrap_or(0.0) as i32 }, None);
                 })
             };
             let (label, most) = (words::JUMPS_BY.get(lang), JUMP_MAX as f64);
             html! {
                 <div>
-                    { set_picker(words::CLOCKS_OF, nodes, Rc::new(move |nodes| FaultKind::Jump { nodes, by_ms })) }
+                    { set_picker(words::CLOCKS_OF, nodes, Rc::new(move |nodes| FaultType::Jump { nodes, by_ms })) }
                     <div class="row">
                         <span class="row-label">{ label }</span>
                         <NumberBox {label} value={Some(f64::from(by_ms))} min={-most} max={most} on_change={change} />
@@ -334,6 +332,10 @@ fn target(props: &FaultCardProps) -> Html {
                     </div>
                 </div>
             }
+        }
+        kind => {
+            let picker = kind.node().map(|node| node_picker(node, Rc::new(move |node| kind.with_node(node))));
+            html! { <div>{ picker }</div> }
         }
     }
 }

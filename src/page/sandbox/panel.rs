@@ -135,7 +135,7 @@ impl Contents {
 /// Whether the user has rewound to before a fault, a repair or a manual action.
 fn is_replaying(session: &Session) -> bool {
     let plan = session.run().plan();
-    let faults = plan.faults.iter().flat_map(|fault| [Some(fault.from), fault.until]);
+    let faults = session.run().faults().iter().flat_map(|fault| [Some(fault.from), fault.until]);
     faults
         .chain(plan.interventions.iter().map(|action| action.at()))
         .flatten()

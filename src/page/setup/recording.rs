@@ -9,8 +9,9 @@ use quorate::check::linear::Texts;
 use quorate::history::BadHistory;
 use quorate::history::recording::Reader;
 use quorate::model::{Key, Lang, NodeId, Text, Value};
-use quorate::scenario::{Planned, Scenario};
+use quorate::scenario::Scenario;
 use quorate::session::Action;
+use quorate::sim::FaultSpec;
 use quorate::view::names;
 use std::rc::Rc;
 use wasm_bindgen_futures::JsFuture;
@@ -118,17 +119,17 @@ fn row(shown: String, name: &str) -> Html {
 #[component]
 pub(crate) fn Faults(props: &PanelProps) -> Html {
     let (scenario, lang) = (props.host.read(|session| Rc::clone(session.scenario())), props.lang);
-    let item = |Planned { fault, .. }: &Planned| {
+    let item = |fault: &FaultSpec| {
         let (host, at) = (props.host.clone(), fault.from);
         let onclick = Callback::from(move |_: MouseEvent| host.act(Action::Seek(at)));
-        let name = props.host.named(&names::window(fault, scenario.weights.len(), true, lang));
+        let name = props.host.named(&names::fault_with_times(fault, scenario.weights.len(), true, lang));
         html! { <li><button class="text-button" type="button" {onclick}>{ name }</button></li> }
     };
     html! {
         if scenario.faults.is_empty() {
             <p class="hint">{ texts::NO_RECORDED_FAULTS.get(lang) }</p>
         } else {
-            <ul class="plain-list">{ for scenario.faults.iter().map(item) }</ul>
+            <ul class="plain-list">{ for scenario.fault_specs().iter().map(item) }</ul>
         }
     }
 }

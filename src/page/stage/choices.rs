@@ -6,7 +6,7 @@ use crate::host::{Host, Parting};
 use crate::words::{say, span};
 use quorate::model::{FOLLOW, Key, Lang, NodeId, NodeSet, PROMOTE, Span, Text, Time};
 use quorate::session::{Action, Edit, Intent, Lab, LiveIntent, Session, Touch};
-use quorate::sim::{Delay, Fault, FaultKind, Flight, Health, Intervention, MessageName, NodeFrame};
+use quorate::sim::{Delay, FaultSpec, FaultType, Flight, Health, Intervention, MessageName, NodeFrame};
 
 /// The additional delay of a link that is slowed down.
 const SLOWER: Span = Span::ms(100);
@@ -85,10 +85,10 @@ impl<'a> Choices<'a> {
                     self.by_hand(words::TIME_OUT, Edit::Timeout(id, code), false);
                 }
                 self.fault(words::PAUSE_NODE, vec![Edit::Pause(id)], true);
-                // A pause of a node that runs is one of its agent.
-                let pauses =
-                    |fault: &Fault| fault.kind == FaultKind::Pause { node: id } && fault.lasts_at(frame.at);
-                if run.plan().faults.iter().any(pauses) {
+                let pauses = |fault: &FaultSpec| {
+                    fault.kind == FaultType::AgentPause { node: id } && fault.lasts_at(frame.at)
+                };
+                if run.faults().iter().any(pauses) {
                     self.fault(words::RESUME_AGENT, vec![Edit::Recover(id)], false);
                 }
             }
@@ -98,8 +98,8 @@ impl<'a> Choices<'a> {
             let others = NodeSet::full(frame.nodes.len()).minus(only);
             self.fault(words::REJOIN, self.session.mending(only, others), false);
         } else {
-            let alone = FaultKind::Partition { groups: vec![only] };
-            self.fault(words::ISOLATE, vec![Edit::Break(alone, Edit::FOR_GOOD)], true);
+            let alone = FaultType::Partition { groups: vec![only] };
+            self.fault(words::ISOLATE, vec![Edit::Break(alone.to_released(), Edit::FOR_GOOD)], true);
             if let [one, other] = sides {
                 let own = if one.contains(id) { one } else { other };
                 self.fault(words::CROSS, self.session.splitting(own.minus(only)), false);
@@ -141,24 +141,27 @@ impl<'a> Choices<'a> {
         let down = || nodes.iter().filter(|node| frame.nodes[node.index()].health != Health::Up);
         self.fault(words::RESTART, down().map(Edit::Recover).collect(), false);
         if down().count() < nodes.len() {
-            let crash = |node| Edit::Break(FaultKind::Crash { node, amnesia: false }, Edit::FOR_GOOD);
+            let crash = |node| Edit::Break(FaultType::crash(node).to_released(), Edit::FOR_GOOD);
             self.fault(words::CRASH, nodes.iter().map(crash).collect(), true);
         }
         let others = NodeSet::full(frame.nodes.len()).minus(nodes);
         if sides.contains(&nodes) {
             self.fault(words::REJOIN, self.session.mending(nodes, others), false);
         } else if !nodes.is_empty() && !others.is_empty() {
-            let alone = FaultKind::Partition { groups: vec![nodes] };
-            self.fault(words::ISOLATE, vec![Edit::Break(alone, Edit::FOR_GOOD)], true);
+            let alone = FaultType::Partition { groups: vec![nodes] };
+            self.fault(words::ISOLATE, vec![Edit::Break(alone.to_released(), Edit::FOR_GOOD)], true);
         }
     }
 
     /// The choices for the link between two nodes or sites, each with its name.
     pub(super) fn link(&mut self, one: (NodeSet, &str), other: (NodeSet, &str)) {
         let (a, b) = (one.0, other.0);
-        let cut = |from, to| Edit::Break(FaultKind::Cut { from, to }, Edit::FOR_GOOD);
+        let cut = |from, to| Edit::Break(FaultType::Cut { from, to }.to_released(), Edit::FOR_GOOD);
         let slow = |from, to| {
-            Edit::Break(FaultKind::Slow { from, to, extra: Delay::Constant(SLOWER.0) }, Edit::FOR_GOOD)
+            Edit::Break(
+                FaultType::Slow { from, to, extra: Delay::Constant(SLOWER.0) }.to_released(),
+                Edit::FOR_GOOD,
+            )
         };
         self.fault(words::MEND, self.session.mending(a, b), false);
         self.fault(words::CUT, vec![cut(a, b), cut(b, a)], true);

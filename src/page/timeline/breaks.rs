@@ -5,7 +5,7 @@ use crate::host::Host;
 use crate::words;
 use quorate::model::{NodeId, NodeSet, Span, Text};
 use quorate::session::{Action, Edit, Selection, Session};
-use quorate::sim::{Delay, FaultKind, Health};
+use quorate::sim::{Delay, FaultType, Health};
 
 /// A kind of failure that can be added with a click.
 #[derive(Clone, Copy)]
@@ -15,41 +15,37 @@ pub(crate) struct Break {
     /// An explanation of its effect.
     pub(crate) help: Text,
     /// Creates the failure for a node in a cluster of this size.
-    kind: fn(NodeId, usize) -> FaultKind,
+    kind: fn(NodeId, usize) -> FaultType,
 }
 
 /// All kinds.
 pub(crate) const BREAKS: [Break; 7] = [
-    Break {
-        name: words::ADD_CRASH,
-        help: words::CRASH_HELP,
-        kind: |node, _| FaultKind::Crash { node, amnesia: false },
-    },
-    Break { name: words::ADD_PAUSE, help: words::PAUSE_HELP, kind: |node, _| FaultKind::Pause { node } },
+    Break { name: words::ADD_CRASH, help: words::CRASH_HELP, kind: |node, _| FaultType::crash(node) },
+    Break { name: words::ADD_PAUSE, help: words::PAUSE_HELP, kind: |node, _| FaultType::Pause { node } },
     Break {
         name: words::ADD_PARTITION,
         help: words::PARTITION_HELP,
-        kind: |node, count| FaultKind::Partition { groups: vec![minority(node, count)] },
+        kind: |node, count| FaultType::Partition { groups: vec![minority(node, count)] },
     },
     Break {
         name: words::ADD_CUT,
         help: words::CUT_HELP,
-        kind: |node, count| FaultKind::Cut { from: NodeSet::only(node), to: others(node, count) },
+        kind: |node, count| FaultType::Cut { from: NodeSet::only(node), to: others(node, count) },
     },
     Break {
         name: words::ADD_SLOW,
         help: words::SLOW_HELP,
-        kind: |node, count| FaultKind::Slow {
+        kind: |node, count| FaultType::Slow {
             from: NodeSet::only(node),
             to: others(node, count),
             extra: Delay::Uniform { least: 40_000, most: 80_000 },
         },
     },
-    Break { name: words::ADD_LOSS, help: words::LOSS_HELP, kind: |_, _| FaultKind::Loss { ppm: 333_000 } },
+    Break { name: words::ADD_LOSS, help: words::LOSS_HELP, kind: |_, _| FaultType::Loss { ppm: 333_000 } },
     Break {
         name: words::ADD_JUMP,
         help: words::JUMP_HELP,
-        kind: |node, _| FaultKind::Jump { nodes: NodeSet::only(node), by_ms: 500 },
+        kind: |node, _| FaultType::Jump { nodes: NodeSet::only(node), by_ms: 500 },
     },
 ];
 
@@ -57,7 +53,7 @@ impl Break {
     /// Adds the failure for a length of time, at the selected node or the leader.
     pub(crate) fn add(self, host: &Host, long: Span) {
         let kind = host.read(|session| (self.kind)(target(session), session.scenario().instances()));
-        host.act(Action::Edit(Edit::Break(kind, long), None));
+        host.act(Action::Edit(Edit::Break(kind.to_released(), long), None));
     }
 }
 

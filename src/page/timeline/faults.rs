@@ -8,9 +8,9 @@ use crate::host::Host;
 use crate::words::say;
 use quorate::draw::{self, pane_label, round};
 use quorate::model::{Lang, Text, Time, said};
-use quorate::scenario::{Parameter, Planned, Scenario};
+use quorate::scenario::{Parameter, Scenario};
 use quorate::session::{Action, Edit, Selection, Session};
-use quorate::sim::Fault;
+use quorate::sim::FaultSpec;
 use quorate::view::{Lanes, Pane, WindowMark, names};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -46,8 +46,8 @@ impl PartialEq for PlannedFault {
 }
 
 impl PlannedFault {
-    fn get(&self) -> Option<&Planned> {
-        self.0.faults.get(self.1)
+    fn get(&self) -> Option<FaultSpec> {
+        self.0.fault_spec(self.1)
     }
 }
 
@@ -84,8 +84,8 @@ pub(super) fn Window(props: &WindowProps) -> Html {
         let is_stop = *chosen || parameter == Parameter::Fault(place);
         html! { <Handle host={host.clone()} {parameter} {class} {name} text={mark.name.clone()} pixels={lanes.pixels()} {is_stop}>{ shapes }</Handle> }
     };
-    let kind = planned.get().map(|planned| &planned.fault.kind);
-    let what = kind.map(|kind| host.named(&names::fault_title(kind, planned.0.instances(), lang)));
+    let kind = planned.get().map(|fault| fault.kind);
+    let what = kind.map(|kind| host.named(&names::fault_title(&kind, planned.0.instances(), lang)));
     let edge = |parameter: Parameter, name: Text, x: f64, grip: f64| {
         let grips = panes.iter().filter(|pane| pane.width >= 14.0 || label.is_some());
         let grips: String = grips
@@ -165,7 +165,7 @@ pub(super) fn Chip(props: &ChipProps) -> Html {
     let node = use_node_ref();
     let pane = mark.panes.first().copied();
     let on = planned.get().is_some_and(|planned| planned.enabled);
-    let times = planned.get().map(|planned| times(&planned.fault)).unwrap_or_default();
+    let times = planned.get().map(|fault| times(&fault)).unwrap_or_default();
     {
         let node = node.clone();
         // The text may have changed the width of the buttons.
@@ -205,7 +205,7 @@ pub(super) fn Chip(props: &ChipProps) -> Html {
 }
 
 /// Start and end of a fault.
-pub(super) fn times(fault: &Fault) -> String {
+pub(super) fn times(fault: &FaultSpec) -> String {
     let from = fault.from.as_ms();
     fault
         .until
@@ -232,14 +232,14 @@ pub(super) fn marks(
     lanes: &Lanes,
     lang: Lang,
 ) -> Vec<WindowMark> {
-    let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
+    let faults = scenario.fault_specs();
     let named = |mark: WindowMark| {
-        let manner = scenario.manner(&scenario.faults[mark.place].fault);
-        let label = crate::words::manner_text(manner)
+        let kind = &faults[mark.place].kind;
+        let label = crate::words::manner_text(kind)
             .map_or_else(|| host.named(&mark.label), |text| text.get(lang).to_owned());
-        WindowMark { name: host.fault_name(&mark.name, manner, lang), label, ..mark }
+        WindowMark { name: host.fault_name(&mark.name, kind, lang), label, ..mark }
     };
-    quorate::view::windows(faults, lanes, end, lang).into_iter().map(named).collect()
+    quorate::view::fault_windows(&faults, lanes, end, lang).into_iter().map(named).collect()
 }
 
 /// Removes what has the focus from the timeline. The playhead takes the focus.

@@ -14,7 +14,7 @@ use quorate::draw::{Shape, label_room, pane_label, round};
 use quorate::explain::impairment;
 use quorate::model::{Lang, Names, Time};
 use quorate::session::{Action, Session};
-use quorate::sim::Fault;
+use quorate::sim::FaultSpec;
 use quorate::verdict::{Impairment, ImpairmentKind, RunSummary};
 use quorate::view::{Lanes, Pane, WindowMark};
 use std::rc::Rc;
@@ -44,7 +44,7 @@ fn active_until(session: &Session) -> Time {
     let (run, end) = (session.run(), session.run().end());
     let requests = run.history().operations().iter().map(|one| one.returned.map_or(end, |(at, ..)| at));
     let mut last = requests.max().unwrap_or(end);
-    for fault in &run.plan().faults {
+    for fault in run.faults() {
         last = last.max(fault.until.unwrap_or(end));
     }
     last = run.violations().iter().fold(last, |last, violation| last.max(violation.at));
@@ -126,7 +126,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         (session.frame().at, has_lied || scenario.interventions.iter().any(is_own))
     });
     // A live run may have many faults, of which only the recent ones need a line.
-    let is_listed = |fault: &Fault| {
+    let is_listed = |fault: &FaultSpec| {
         !is_live || fault.from <= known && fault.until.is_none_or(|until| until >= lanes.begin())
     };
     let dragged = host
@@ -135,10 +135,9 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         .get()
         .filter(|_| host.handled().is_dragged.get())
         .and_then(|parameter| parameter.fault());
-    let listed = Vec::from_iter(
-        (0..scenario.faults.len())
-            .filter(|index| dragged == Some(*index) || is_listed(&scenario.faults[*index].fault)),
-    );
+    let listed = Vec::from_iter((0..scenario.faults.len()).filter(|index| {
+        dragged == Some(*index) || scenario.fault_spec(*index).as_ref().is_some_and(is_listed)
+    }));
     let (top, lines) = (above + outcomes, listed.len().min(LINES) as f64);
     let row = (below / (lines + f64::from(has_pins))).min(LINE * scale);
     let windows = host.read(|session| windows(host, session, &listed, &lanes, (top, row), *movable, lang));
@@ -277,21 +276,18 @@ fn windows(
 ) -> Vec<WindowMark> {
     let scenario = session.scenario();
     let (known, end) = (recent::known_until(session), lanes.end());
-    let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
+    let faults = scenario.fault_specs();
     let all = Lanes { nodes: scenario.instances(), from: 0.0, ..*lanes };
-    let marks = quorate::view::windows(faults, &all, end, lang).into_iter();
+    let marks = quorate::view::fault_windows(&faults, &all, end, lang).into_iter();
     // Faults that overlap in time stand below each other.
     let mut free = [0.0_f64; LINES];
     let shown = marks.filter_map(|mark| {
-        let planned = scenario.faults.get(mark.place)?;
+        let planned = faults.get(mark.place)?;
         let index = listed
             .iter()
             .position(|index| *index == mark.place)
-            .filter(|_| planned.enabled && planned.fault.from <= known)?;
-        let fault = &Fault {
-            until: planned.fault.until.filter(|until| !session.is_live() || *until <= known),
-            ..planned.fault.clone()
-        };
+            .filter(|_| planned.enabled && planned.from <= known)?;
+        let fault = &planned.with_end(planned.until.filter(|until| !session.is_live() || *until <= known));
         let [left, right] =
             [fault.from, fault.until.unwrap_or(known)].map(|at| lanes.x(at.clamp(lanes.begin(), end)));
         let own = Some(index).filter(|_| listed.len() <= LINES);
@@ -304,7 +300,7 @@ fn windows(
             height: row - 3.0,
         };
         // A narrow box keeps the first word, which must be all of the listed nodes.
-        let kind = Impairment::of(fault, scenario.manner(fault), scenario.instances()).kind;
+        let kind = Impairment::of(fault, scenario.instances()).kind;
         let mut label = impairment(kind, lang).replace(", ", ",\u{a0}");
         if let (ImpairmentKind::CutOff(_), Some((last, _))) = (kind, Names::ids(&label).last()) {
             label = label[..last.end].replace(' ', "\u{a0}") + &label[last.end..];
@@ -312,7 +308,7 @@ fn windows(
         let label = if movable { format!("{label} · {}", times(fault)) } else { label };
         Some(WindowMark {
             label: host.named(&label),
-            name: host.fault_name(&mark.name, scenario.manner(fault), lang),
+            name: host.fault_name(&mark.name, &fault.kind, lang),
             panes: vec![pane],
             ..mark
         })

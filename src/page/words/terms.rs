@@ -1,9 +1,10 @@
 //! What the page calls a scenario, its fields, and a protocol's rounds.
 
 use super::say;
-use quorate::model::{Lang, Manner, Spec, Text};
+use quorate::model::{Lang, Spec, Text};
 use quorate::scenario::Scenario;
 use quorate::session::Session;
+use quorate::sim::{FaultType, Shutdown};
 
 /// The title of the scenario: its own, or that of its original, or its protocol and size.
 pub(crate) fn title(session: &Session, lang: Lang) -> String {
@@ -59,12 +60,12 @@ pub(crate) fn field_text(field: &str) -> Text {
 }
 
 /// The word for a fault of a manner; `None` for a plain one.
-pub(crate) const fn manner_text(manner: Manner) -> Option<Text> {
-    match manner {
-        Manner::Clean => Some(super::CLEAN_STOP),
-        Manner::PowerCut => Some(super::POWER_CUT),
-        Manner::Agent => Some(super::AGENT_PAUSE),
-        Manner::Plain | _ => None,
+pub(crate) const fn manner_text(kind: &FaultType) -> Option<Text> {
+    match kind.shutdown() {
+        Some(Shutdown::Clean) => Some(super::CLEAN_STOP),
+        Some(Shutdown::PowerLoss) => Some(super::POWER_CUT),
+        None if matches!(kind, FaultType::AgentPause { .. }) => Some(super::AGENT_PAUSE),
+        Some(Shutdown::Killed) | None => None,
     }
 }
 

@@ -1,7 +1,7 @@
 //! A protocol's assumptions, and the conditions of a run that break them.
 
 use crate::model::{Settings, Span, Text};
-use crate::sim::{Clock, FaultKind, Intervention, Plan};
+use crate::sim::{Clock, FaultType, Intervention, Plan};
 
 /// An assumption of a protocol.
 #[derive(Clone, Copy, Debug)]
@@ -38,31 +38,25 @@ impl Assumption {
     /// The condition of this run that breaks the assumption, as an item of a list; `None` if it holds.
     #[must_use]
     pub fn broken_by(self, plan: &Plan, settings: &Settings) -> Option<Text> {
-        let fault = plan.faults.iter().find_map(|fault| match (self, &fault.kind) {
-            (Self::Whole, FaultKind::Partition { .. }) => Some(text!("the network is partitioned")),
-            (Self::Whole, FaultKind::Cut { .. }) => Some(text!("links are cut")),
+        let fault = plan.fault_specs().iter().find_map(|fault| match (self, &fault.kind) {
+            (Self::Whole, FaultType::Partition { .. }) => Some(text!("the network is partitioned")),
+            (Self::Whole, FaultType::Cut { .. }) => Some(text!("links are cut")),
             // Links that keep the order send again what is lost, which takes time.
-            (Self::Heard, FaultKind::Loss { .. }) if !plan.network.fifo => Some(LOST),
-            (Self::InTime(_), FaultKind::Loss { .. }) if plan.network.fifo => Some(SLOW),
-            (Self::InTime(_), FaultKind::Slow { .. }) => Some(SLOW),
-            (Self::InTime(_), FaultKind::Pause { .. }) => Some(text!("a node pauses")),
-            (Self::InTime(_), FaultKind::Jump { .. }) => Some(text!("a clock jumps")),
-            (Self::CrashStop, FaultKind::Crash { .. }) => fault.until.map(|_| text!("a node restarts")),
+            (Self::Heard, FaultType::Loss { .. }) if !plan.network.fifo => Some(LOST),
+            (Self::InTime(_), FaultType::Loss { .. }) if plan.network.fifo => Some(SLOW),
+            (Self::InTime(_), FaultType::Slow { .. }) => Some(SLOW),
+            (Self::InTime(_), kind) if kind.is_pause() => Some(text!("a node pauses")),
+            (Self::InTime(_), FaultType::Jump { .. }) => Some(text!("a clock jumps")),
+            (Self::CrashStop, FaultType::Crash { .. }) => fault.until.map(|_| text!("a node restarts")),
             // A silent node is replaced, and several nodes wait to take over; so does a node that comes back.
-            (Self::Apart, FaultKind::Crash { .. } | FaultKind::Pause { .. })
-                if plan.rule.nodes() > 2 || fault.until.is_some() =>
+            (Self::Apart, kind)
+                if kind.node().is_some() && (plan.rule.nodes() > 2 || fault.until.is_some()) =>
             {
                 Some(text!("two timeouts may expire at the same time"))
             }
             (
                 Self::Whole | Self::Heard | Self::InTime(_) | Self::CrashStop | Self::Timers | Self::Apart,
-                FaultKind::Crash { .. }
-                | FaultKind::Pause { .. }
-                | FaultKind::Partition { .. }
-                | FaultKind::Cut { .. }
-                | FaultKind::Slow { .. }
-                | FaultKind::Loss { .. }
-                | FaultKind::Jump { .. },
+                _,
             ) => None,
         });
         let hand = || {

@@ -31,7 +31,7 @@ use crate::model::{
     Span, Spec, Text, Time, Witness,
 };
 use crate::quorum::Rule;
-use crate::sim::{Asks, Cluster, FaultKind, Observer, Plan, Timeline};
+use crate::sim::{Asks, Cluster, FaultType, Observer, Plan, Timeline};
 use std::sync::Arc;
 
 /// A protocol that can stand in the catalogue.
@@ -305,7 +305,7 @@ impl Entry {
 
 /// Whether no clock of a run gets as far as a lease lasts.
 fn lasts(lease: Span, plan: &Plan, end: Time) -> bool {
-    if plan.faults.iter().any(|fault| matches!(fault.kind, FaultKind::Jump { .. })) {
+    if plan.fault_specs().iter().any(|fault| matches!(fault.kind, FaultType::Jump { .. })) {
         return false;
     }
     let fastest = plan.clocks.iter().map(|clock| clock.drift_ppm.max(0)).max().unwrap_or_default();

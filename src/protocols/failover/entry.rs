@@ -6,7 +6,7 @@ use super::properties;
 use crate::catalogue::Details;
 use crate::check::{Answered, Answers, Goals, Ground, LeaderReplaced, Point};
 use crate::model::{Arg, FOLLOW, Heeds, PROMOTE, Protocol, Settings, Setup, Span, Spec, Text, Witness};
-use crate::sim::{FaultKind, Intervention, Plan};
+use crate::sim::{FaultType, Intervention, Plan};
 
 pub(super) const ONE_ACKNOWLEDGES: &str = "one-acknowledges";
 pub(super) const LOGS_AGREE: &str = "logs-agree";
@@ -43,7 +43,11 @@ fn commands(spec: &Spec, plan: &Plan, name: &str) -> bool {
 pub(super) fn forced(spec: &Spec, plan: &Plan) -> Option<Text> {
     if commands(spec, plan, PROMOTE) {
         Some(text!("an operator promotes a node that may be missing writes"))
-    } else if plan.faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. })) {
+    } else if plan
+        .fault_specs()
+        .iter()
+        .any(|fault| matches!(fault.kind, FaultType::Crash { amnesia: true, .. }))
+    {
         Some(text!("a node loses its disk"))
     } else {
         commands(spec, plan, FOLLOW)

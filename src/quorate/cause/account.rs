@@ -8,7 +8,7 @@ use crate::model::rounds::Needs;
 use crate::model::{NodeId, NodeSet, Notice, Span, Time};
 use crate::rounds::{Count, Round, RoundResult, Tally};
 use crate::scenario::{Words, words};
-use crate::sim::{Fault, FaultKind, Kind};
+use crate::sim::{FaultSpec, FaultType, Kind};
 
 /// The most obstacles that one sentence names.
 const OBSTACLES_MAX: usize = 3;
@@ -21,7 +21,7 @@ pub(super) struct Account {
     /// The one of them that says why a round of an outage fails.
     pub failure: Option<Words>,
     /// The faults that they blame for what decides.
-    pub faults: Vec<Fault>,
+    pub faults: Vec<FaultSpec>,
     pub round: Option<Shown>,
     /// The node whose timeout they tell.
     pub timed_out: Option<NodeId>,
@@ -34,7 +34,7 @@ impl Account {
         Self { clauses: vec![clause], ..Self::default() }
     }
 
-    pub(super) fn blaming<'a>(mut self, faults: impl IntoIterator<Item = &'a Fault>) -> Self {
+    pub(super) fn blaming<'a>(mut self, faults: impl IntoIterator<Item = &'a FaultSpec>) -> Self {
         self.faults.extend(faults.into_iter().cloned());
         self
     }
@@ -78,7 +78,7 @@ impl Account {
     }
 
     /// Whether it names a fault, with its times.
-    pub(super) fn names(&self, fault: &Fault) -> bool {
+    pub(super) fn names(&self, fault: &FaultSpec) -> bool {
         self.faults.contains(fault) || self.quotes(&during(Words::default(), fault))
     }
 
@@ -132,7 +132,7 @@ pub(super) fn weighted(count: &Count) -> Words {
 
 impl Run<'_> {
     /// Relates an account of what happens at a time to a fault that used to prevent it.
-    pub(super) fn despite(&self, fault: Option<&Fault>, at: Time, mut account: Account) -> Account {
+    pub(super) fn despite(&self, fault: Option<&FaultSpec>, at: Time, mut account: Account) -> Account {
         let (Some(fault), Some(clause)) = (fault, account.clauses.first_mut()) else { return account };
         let (event, dated, old) = (std::mem::take(clause), self.dated(fault), self.original_fault(fault));
         *clause = if at <= fault.from {
@@ -181,7 +181,7 @@ impl Run<'_> {
             Gap::Refused(_) => words!("{who} say no", who),
             Gap::Late(.., Some(fault)) => {
                 let is_reply =
-                    !matches!(fault.kind, FaultKind::Slow { from, .. } if from.and(voters).is_empty());
+                    !matches!(fault.kind, FaultType::Slow { from, .. } if from.and(voters).is_empty());
                 words!("{fault} holds back {message}", fault = self.dated(fault), message = message(is_reply))
             }
             Gap::Silent => words!("no vote comes from {who}", who),
@@ -205,7 +205,7 @@ impl Reading<'_> {
                 Gap::OtherValue(_) => Gap::OtherValue(None),
                 Gap::Late(.., fault) => Gap::Late(Span(0), true, fault),
                 // A voter behind a partition may not even have got the proposal.
-                Gap::Blocked(fault @ Fault { kind: FaultKind::Partition { .. }, .. }, _)
+                Gap::Blocked(fault @ FaultSpec { kind: FaultType::Partition { .. }, .. }, _)
                     if round.has_broadcast_votes() =>
                 {
                     Gap::Severed(fault)
@@ -337,21 +337,16 @@ impl Reading<'_> {
     }
 
     /// Says that the asker stops before it has its votes.
-    fn interruption(&self, round: &Round, tally: &Tally, stop: &Fault) -> Option<Account> {
+    fn interruption(&self, round: &Round, tally: &Tally, stop: &FaultSpec) -> Option<Account> {
         let (node, ms) = (tally.node, at_ms(stop.from));
-        let clause = match stop.kind {
+        let clause = match stop.kind.is_pause() {
             _ if !self.run.is_relevant(stop) => return None,
-            FaultKind::Pause { .. } => words!(
+            true => words!(
                 "{state} while it waits for the replies to {name}",
                 state = self.run.state(stop),
                 name = self.name(round)
             ),
-            FaultKind::Crash { .. }
-            | FaultKind::Partition { .. }
-            | FaultKind::Cut { .. }
-            | FaultKind::Slow { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => words!(
+            false => words!(
                 "{node} goes down at {ms} ms, when it has {votes} of the {needed} replies that it needs for “{title}”",
                 node,
                 ms,

@@ -6,7 +6,7 @@ use super::run::{Run, at_ms};
 use crate::explain::ms;
 use crate::model::{NodeId, Time};
 use crate::scenario::{Words, words};
-use crate::sim::{Detail, Fault, FaultKind, Kind};
+use crate::sim::{Detail, FaultSpec, FaultType, Kind};
 use crate::verdict::RunResult;
 
 /// The state of the values at the end of a run.
@@ -50,7 +50,7 @@ impl Run<'_> {
                 if has_other_mean
                     || is_point
                         && before.converged.is_none_or(|at| fault.from < at)
-                        && matches!(fault.kind, FaultKind::Crash { .. }) =>
+                        && matches!(fault.kind, FaultType::Crash { .. }) =>
             {
                 self.one_sided_step(fault)
             }
@@ -67,7 +67,7 @@ impl Run<'_> {
     }
 
     /// Compares the rounds that the values take to converge, or that the run has for it, with those of the original.
-    fn pace(&self, values: Values, fault: Option<&Fault>, original: &Run<'_>) -> Option<Words> {
+    fn pace(&self, values: Values, fault: Option<&FaultSpec>, original: &Run<'_>) -> Option<Words> {
         let (end, needed) =
             (self.summary.end, original.rounds_within(Time(0), original.values()?.converged?));
         let repair = fault.map(|fault| fault.until.unwrap_or(end));
@@ -99,8 +99,8 @@ impl Run<'_> {
     }
 
     /// Says that a node crashes in the middle of a round. Lost messages of later rounds cancel out.
-    fn one_sided_step(&self, fault: &Fault) -> Option<Account> {
-        let FaultKind::Crash { node, .. } = fault.kind else {
+    fn one_sided_step(&self, fault: &FaultSpec) -> Option<Account> {
+        let FaultType::Crash { node, .. } = fault.kind else {
             return Some(one_sided(self.state(fault)).blaming([fault]));
         };
         let reading = self.read(fault.from, fault.from);
@@ -131,7 +131,7 @@ impl Run<'_> {
     fn starting_values(&self, original: &Run<'_>) -> Option<Account> {
         let [now, before] = [self, original].map(|run| run.cluster.rule().weights());
         let sum = |weights: &[u8]| weights.iter().copied().map(u32::from).sum::<u32>();
-        let is_lossless = self.cluster.plan().faults.is_empty() && self.cluster.plan().network.loss_ppm == 0;
+        let is_lossless = self.cluster.faults().is_empty() && self.cluster.plan().network.loss_ppm == 0;
         let clause = match now == before {
             true if is_lossless && self.starts_otherwise(original) => {
                 words!("the nodes start from other values, and converge to the mean of those")

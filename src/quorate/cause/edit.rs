@@ -254,7 +254,7 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
             .chain(&other.summary.lock_holders)
             .filter(|own| own.node != tenure.node);
         let rival = rival.min_by_key(|own| own.from.0.0.abs_diff(at.0)).filter(|_| !is_of_original);
-        let is_new = |fault: &&_| self.is_relevant(fault) && !original.cluster.plan().faults.contains(fault);
+        let is_new = |fault: &&_| self.is_relevant(fault) && !original.cluster.faults().contains(fault);
         let stopped =
             rival.and_then(|rival| self.stop_of(rival.node, (rival.from.0, rival.from.0))).filter(is_new);
         let step = || {

@@ -8,18 +8,18 @@ use crate::explain::{Focus, Subject, ms};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Message, Part};
 use crate::scenario::words;
-use crate::sim::{Fault, Kind, Record, Sieve};
+use crate::sim::{FaultSpec, Kind, Record, Sieve};
 
 impl Run<'_> {
     /// Begins an account with the effect of the `new` faults if it names none of them, because they tell the runs apart.
-    pub(super) fn with_new(&self, account: Account, new: &[Fault], focus: Option<&Focus>) -> Account {
+    pub(super) fn with_new(&self, account: Account, new: &[FaultSpec], focus: Option<&Focus>) -> Account {
         if new.iter().any(|fault| account.names(fault)) {
             return account;
         }
         let round = account.round.as_ref().filter(|round| !round.is_of_original);
         let own_moment = focus.filter(|focus| !focus.is_of_original).and_then(|focus| focus.at);
         let until = round.map(Shown::ended).max(own_moment).unwrap_or(self.summary.end);
-        let effect = |fault: &Fault| {
+        let effect = |fault: &FaultSpec| {
             let subject = focus.filter(|focus| !focus.is_of_original).map(|focus| &focus.subject);
             subject
                 .and_then(|subject| self.effect_on_subject(fault, subject))
@@ -32,7 +32,7 @@ impl Run<'_> {
         // A message that a node misses can decide a change of leader much later.
         let is_takeover =
             focus.is_some_and(|focus| matches!(focus.subject, Subject::Takeover(_) | Subject::Loss(_)));
-        let first_stopped = |fault: &Fault| {
+        let first_stopped = |fault: &FaultSpec| {
             (is_takeover && self.original_fault(fault).is_none())
                 .then(|| self.read(fault.from, until).first_stopped(fault))?
         };
@@ -50,7 +50,7 @@ impl Run<'_> {
     }
 
     /// Says how a fault holds up a request, or that a node waits in vain for a stopped one during an outage.
-    fn effect_on_subject(&self, fault: &Fault, subject: &Subject) -> Option<Account> {
+    fn effect_on_subject(&self, fault: &FaultSpec, subject: &Subject) -> Option<Account> {
         if let Subject::Request(request) = subject {
             let wait = (request.operation.called, request.ended().unwrap_or(self.summary.end));
             let slow_round =
@@ -75,7 +75,7 @@ impl Run<'_> {
     }
 
     /// Tells the first request or reply that a fault keeps from a failed round.
-    fn effect_on_round(&self, fault: &Fault, shown: &Shown) -> Option<Account> {
+    fn effect_on_round(&self, fault: &FaultSpec, shown: &Shown) -> Option<Account> {
         let reading = self.read(shown.began(), shown.ended());
         let round = reading.find(shown.key, false).filter(|round| !round.is_won())?;
         let (asker, counted) = (shown.asker(), reading.counted_voters(round));
@@ -99,7 +99,7 @@ impl Run<'_> {
     }
 
     /// Says why a node is silent at a time, if it is the leader or an account speaks of it.
-    fn silence(&self, fault: &Fault, account: &Account, at: Time) -> Option<Account> {
+    fn silence(&self, fault: &FaultSpec, account: &Account, at: Time) -> Option<Account> {
         let leads = |node| {
             self.summary.leaders.iter().any(|own| {
                 own.node == node && own.from.0 < fault.from && own.until.is_none_or(|(end, _)| end >= at)
@@ -118,7 +118,7 @@ impl Run<'_> {
     }
 
     /// Explains a round up to a time that fails because of a fault.
-    fn earlier_failure(&self, fault: &Fault, until: Time) -> Option<Account> {
+    fn earlier_failure(&self, fault: &FaultSpec, until: Time) -> Option<Account> {
         let reading = self.read(fault.from, until);
         let failure = reading.closest(fault.from, &|round, gap| {
             gap.fault() == Some(fault) && reading.failure(round).is_some()
@@ -126,11 +126,11 @@ impl Run<'_> {
         failure.filter(|one| one.names(fault))
     }
 
-    fn stop_by(&self, fault: &Fault, message: &Message) -> Option<Gap<'_>> {
+    fn stop_by(&self, fault: &FaultSpec, message: &Message) -> Option<Gap<'_>> {
         self.loss_of(message, false).filter(|gap| gap.fault() == Some(fault))
     }
 
-    fn is_delayed_by(&self, fault: &Fault, message: &Message) -> bool {
+    fn is_delayed_by(&self, fault: &FaultSpec, message: &Message) -> bool {
         let sent = self.time(message.sent);
         sent > fault.from && self.delay_of(message.from, message.to, sent) == Some(fault)
     }
@@ -174,7 +174,7 @@ impl Run<'_> {
     }
 
     /// Tells the last message up to a time that a fault stops or delays on its way to a node, or else from it.
-    fn last_hindered(&self, fault: &Fault, (node, until): (NodeId, Time)) -> Option<Account> {
+    fn last_hindered(&self, fault: &FaultSpec, (node, until): (NodeId, Time)) -> Option<Account> {
         let (trace, ends) = (self.cluster.trace(), Sieve::of(&[Kind::Arrive, Kind::Vanish]));
         let reading = self.read_around(until);
         let last = |is_wanted: &dyn Fn(&Message) -> bool| {

@@ -8,7 +8,7 @@ use super::run::{Run, at_ms};
 use crate::explain::{Period, Subject};
 use crate::model::{OutageCause, Time};
 use crate::scenario::words;
-use crate::sim::Fault;
+use crate::sim::FaultSpec;
 
 /// The sentences of a gain, from which on the original run gets none.
 const SENTENCES_MAX: usize = 3;
@@ -69,7 +69,7 @@ impl Run<'_> {
             Subject::Outage(period) => {
                 let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
                 // A leader that is back in time need not be replaced.
-                let is_back = |fault: &&Fault| {
+                let is_back = |fault: &&FaultSpec| {
                     fault.from <= period.from && fault.until.is_some_and(|at| at < period.until)
                 };
                 let returned = moved

@@ -8,11 +8,11 @@ use crate::model::rounds::Needs;
 use crate::model::{NodeId, Time};
 use crate::rounds::{Message, Round, RoundResult};
 use crate::scenario::{Words, words};
-use crate::sim::Fault;
+use crate::sim::FaultSpec;
 
 impl Run<'_> {
     /// The lease that a fault meets, the outage that it causes, or else the round or the request that it interrupts.
-    pub(super) fn effect_of(&self, fault: &Fault) -> Option<Account> {
+    pub(super) fn effect_of(&self, fault: &FaultSpec) -> Option<Account> {
         let is_own = |account: &Account| account.faults.contains(fault);
         let outage = || {
             let periods = self
@@ -51,7 +51,7 @@ impl Run<'_> {
     }
 
     /// What a fault of this run does, if the outcome does not depend on it.
-    pub(super) fn harmless_fault(&self, fault: &Fault) -> Account {
+    pub(super) fn harmless_fault(&self, fault: &FaultSpec) -> Account {
         let margin_or_message = || {
             let reading = self.read(fault.from, self.summary.end);
             let closest = |is_won| {
@@ -66,7 +66,7 @@ impl Run<'_> {
     }
 
     /// Says why a fault stops nothing.
-    fn idle(&self, fault: &Fault) -> Words {
+    fn idle(&self, fault: &FaultSpec) -> Words {
         let last = self.summary.requests.iter().map(|one| one.ended().unwrap_or(self.summary.end)).max();
         let leader = self
             .summary
@@ -77,8 +77,7 @@ impl Run<'_> {
         let stops = |node: NodeId| self.impairment(fault).stops(node);
         let is_redundant = self
             .cluster
-            .plan()
-            .faults
+            .faults()
             .iter()
             .any(|other| other != fault && other.kind == fault.kind && other.lasts_at(fault.from));
         let is_follower = self.cluster.rule().voters().iter().any(stops)
@@ -108,7 +107,7 @@ impl Run<'_> {
     }
 
     /// The same for a fault that was at another time in the original run.
-    pub(super) fn harmless_move(&self, fault: &Fault, original: &Run<'_>, old: &Fault) -> Account {
+    pub(super) fn harmless_move(&self, fault: &FaultSpec, original: &Run<'_>, old: &FaultSpec) -> Account {
         let (mut now, before) = (self.harmless_fault(fault), original.harmless_fault(old));
         let is_alike =
             now.round.as_ref().zip(before.round.as_ref()).is_some_and(|(now, before)| now.is_like(before));
@@ -173,7 +172,7 @@ impl Run<'_> {
 
 impl Reading<'_> {
     /// Tells the first message that a fault stops, and when the next of its kind arrives.
-    pub(super) fn first_stopped(&self, fault: &Fault) -> Option<Account> {
+    pub(super) fn first_stopped(&self, fault: &FaultSpec) -> Option<Account> {
         let (run, messages) = (self.run, &self.all.messages);
         let stopped = |one| Some((one, run.loss_of(one, false).filter(|gap| gap.fault() == Some(fault))?));
         let (message, gap) = messages.iter().find_map(stopped)?;

@@ -8,7 +8,7 @@ use crate::explain::{Comparison, Focus, Luck, Period, Subject};
 use crate::model::listed_with_and;
 use crate::model::sliced::{Sliced, pause};
 use crate::scenario::{Deviation, Parameter, Scenario, Words, words};
-use crate::sim::{Cluster, Fault, Moment, Progress};
+use crate::sim::{Cluster, FaultSpec, Moment, Progress};
 use crate::verdict::{Outcome, RunSummary, Service};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -148,9 +148,9 @@ impl Edit {
         // The headings of rounds name entries as far as the logs still have them.
         runs.iter_mut().for_each(|run| run.seek(Moment::Time(run.end())));
         let original = Run { is_original: true, ..Run::new(&self.original, &*runs[0]) };
-        let mut edited = Run { former: &runs[0].plan().faults, ..Run::new(&self.edited, &*runs[1]) };
-        let (needed, mut new) = (reduced.plan().faults, Vec::new());
-        for fault in &runs[1].plan().faults {
+        let mut edited = Run { former: runs[0].faults(), ..Run::new(&self.edited, &*runs[1]) };
+        let (needed, mut new) = (reduced.plan().fault_specs(), Vec::new());
+        for fault in runs[1].faults() {
             match (edited.original_fault(fault), needed.contains(fault)) {
                 (None, false) => edited.irrelevant.push(fault.clone()),
                 (old, true) if old.is_none_or(|old| fault.from < old.from || ends_before(old, fault)) => {
@@ -220,18 +220,19 @@ impl Edit {
     }
 
     /// Says why the edits make no difference, apart from those of faults whose effect is `known`.
-    fn harmless(&self, edited: &Run<'_>, original: &Run<'_>, known: &[Fault]) -> Option<Account> {
+    fn harmless(&self, edited: &Run<'_>, original: &Run<'_>, known: &[FaultSpec]) -> Option<Account> {
         let edits = self.edits(&self.edited);
+        let (faults, old_faults) = (self.edited.fault_specs(), self.original.fault_specs());
         let explain = |edit: &Deviation| match *edit {
-            Deviation::Fault((old, Some(index))) if self.edited.faults[index].enabled => {
-                let fault = Some(&self.edited.faults[index].fault).filter(|fault| !known.contains(fault))?;
+            Deviation::Fault((old, Some(index))) if faults[index].enabled => {
+                let fault = Some(&faults[index]).filter(|fault| !known.contains(fault))?;
                 Some(old.map_or_else(
                     || edited.harmless_fault(fault),
-                    |old| edited.harmless_move(fault, original, &self.original.faults[old].fault),
+                    |old| edited.harmless_move(fault, original, &old_faults[old]),
                 ))
             }
             Deviation::Fault((Some(index), _)) => {
-                Some(original.harmless_fault(&self.original.faults[index].fault).of_original())
+                Some(original.harmless_fault(&old_faults[index]).of_original())
             }
             Deviation::Weight(_) | Deviation::Thresholds | Deviation::Nodes => {
                 edited.harmless_votes(original)
@@ -266,8 +267,8 @@ impl Edit {
                 words!("the setting “{name}”", name = scenario.spec().settings[index].name)
             }
             Deviation::Flaw(index) => words!("the flaw “{name}”", name = scenario.spec().flaws[index].name),
-            Deviation::Fault((_, Some(index))) => run.noun(&scenario.faults[index].fault),
-            Deviation::Fault((old, None)) => run.noun(&self.original.faults[old.unwrap_or(0)].fault),
+            Deviation::Fault((_, Some(index))) => run.noun(&scenario.fault_specs()[index]),
+            Deviation::Fault((old, None)) => run.noun(&self.original.fault_specs()[old.unwrap_or(0)]),
             Deviation::Intervention(_) => words!("a manual action"),
             Deviation::Field(name) => words!("the setting “{name}”", name),
         }

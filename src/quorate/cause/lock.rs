@@ -4,7 +4,7 @@ use super::account::Account;
 use super::run::{Run, at_ms};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::scenario::{Words, words};
-use crate::sim::{Fault, FaultKind, Sieve};
+use crate::sim::{FaultSpec, FaultType, Sieve};
 use crate::verdict::ImpairmentKind;
 use std::mem::discriminant;
 
@@ -27,8 +27,7 @@ impl Run<'_> {
     pub(super) fn other_lease(&self, original: &Run<'_>) -> Option<Account> {
         let holders = self.summary.lock_holders.iter().chain(&original.summary.lock_holders);
         self.cluster
-            .plan()
-            .faults
+            .faults()
             .iter()
             .filter(|fault| self.is_relevant(fault) && fault.from < self.summary.end)
             .find_map(|fault| {
@@ -58,7 +57,7 @@ impl Run<'_> {
     }
 
     /// Says what becomes of the lease of a client that a fault stops while it holds the lock.
-    pub(super) fn held_lease(&self, fault: &Fault) -> Option<Account> {
+    pub(super) fn held_lease(&self, fault: &FaultSpec) -> Option<Account> {
         let node =
             self.summary.lock_holders.iter().find(|holder| self.impairment(fault).stops(holder.node))?.node;
         let lease = Some(self.lease(node, fault)).filter(|lease| {
@@ -79,7 +78,7 @@ impl Run<'_> {
 
     /// The step in which a client whose lease has expired during a fault finds out what has become of its work.
     pub(super) fn step_after_expiry(&self) -> Option<usize> {
-        self.cluster.plan().faults.iter().find_map(|fault| {
+        self.cluster.faults().iter().find_map(|fault| {
             let holders = &self.summary.lock_holders;
             let node = holders.iter().find(|holder| self.impairment(fault).stops(holder.node))?.node;
             let resumed = fault.until.filter(|_| matches!(self.lease(node, fault), Lease::Expires(_)))?;
@@ -90,20 +89,20 @@ impl Run<'_> {
         })
     }
 
-    fn lease(&self, node: NodeId, fault: &Fault) -> Lease {
+    fn lease(&self, node: NodeId, fault: &FaultSpec) -> Lease {
         let mut holders = self.summary.lock_holders.iter();
         let Some(tenure) = holders.rfind(|holder| holder.node == node && holder.from.0 < fault.from) else {
             return Lease::NotAcquired;
         };
         match tenure.until.map(|(at, _)| at) {
             Some(at) if at < fault.from => Lease::Ended(at),
-            _ if matches!(fault.kind, FaultKind::Crash { .. }) => Lease::Orphaned,
+            _ if matches!(fault.kind, FaultType::Crash { .. }) => Lease::Orphaned,
             Some(at) if fault.lasts_at(at) => Lease::Expires(at),
             Some(_) | None => Lease::Valid,
         }
     }
 
-    fn lease_clause(&self, lease: Lease, node: NodeId, fault: &Fault) -> Words {
+    fn lease_clause(&self, lease: Lease, node: NodeId, fault: &FaultSpec) -> Words {
         let (state, fault) = (self.state(fault), self.dated(fault));
         match lease {
             Lease::NotAcquired => words!("{fault} begins before {node} has acquired the lock", fault, node),

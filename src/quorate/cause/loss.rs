@@ -4,10 +4,10 @@ use super::account::Account;
 use super::parting::Pair;
 use super::request::name;
 use super::run::{Reading, Run, at_ms, nodes};
-use crate::model::{ArgKind, Fact, Manner, NodeId, NodeSet, Notice, Time};
+use crate::model::{ArgKind, Fact, NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Message, Part, Round, RoundResult};
 use crate::scenario::{Words, words};
-use crate::sim::{Fault, FaultKind, Kind};
+use crate::sim::{FaultSpec, FaultType, Kind};
 use crate::verdict::{Request, Tenure};
 
 /// The way of an acknowledged write to the other nodes.
@@ -91,13 +91,12 @@ impl Reading<'_> {
 
 impl<'a> Run<'a> {
     /// The crash that can erase what a node has stored at a time, before it leads.
-    fn erasure(&self, node: NodeId, from: Time, until: Time) -> Option<&'a Fault> {
-        let plan = self.cluster.plan();
-        let crashes = plan.faults.iter().filter(|fault| (from..until).contains(&fault.from));
+    fn erasure(&self, node: NodeId, from: Time, until: Time) -> Option<&'a FaultSpec> {
+        let crashes = self.cluster.faults().iter().filter(|fault| (from..until).contains(&fault.from));
         let own =
-            crashes.filter(|fault| matches!(fault.kind, FaultKind::Crash { node: own, .. } if own == node));
+            crashes.filter(|fault| matches!(fault.kind, FaultType::Crash { node: own, .. } if own == node));
         own.min_by_key(|fault| {
-            plan.manner(fault) != Manner::PowerCut && fault.kind == FaultKind::Crash { node, amnesia: false }
+            !fault.kind.cuts_power_of(node) && matches!(fault.kind, FaultType::Crash { amnesia: false, .. })
         })
     }
 
@@ -245,7 +244,7 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
 
     /// Why the node that acknowledges a write stays in charge with it. In the `original`, the `old` successor takes over
     /// without it, because of the `blamed` faults.
-    fn no_takeover(&self, write: &Request, old: Tenure, blamed: &[Fault], original: &Run<'_>) -> Account {
+    fn no_takeover(&self, write: &Request, old: Tenure, blamed: &[FaultSpec], original: &Run<'_>) -> Account {
         let (source, request) = (write.operation.returned.map_or(old.node, |(_, node, _)| node), name(write));
         let (moved, kept) = (self.moved(blamed), self.kept(blamed));
         let is_back =

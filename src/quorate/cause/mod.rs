@@ -59,7 +59,7 @@ pub(crate) use live::closest_failed_round;
 use crate::explain::{self, Period};
 use crate::model::{Lang, Time};
 use crate::scenario::{Scenario, Words};
-use crate::sim::{Cluster, Fault};
+use crate::sim::{Cluster, FaultSpec};
 use account::Account;
 use run::Run;
 use std::cell::RefCell;
@@ -74,7 +74,7 @@ pub struct Cause {
     /// The one of them that says why a round of an outage fails.
     pub(crate) failure: Option<Words>,
     /// The faults that it blames for the round, message or lack of reach that decided the finding. They may be of either run.
-    pub faults: Vec<Fault>,
+    pub faults: Vec<FaultSpec>,
     /// The round that decided the finding.
     pub round: Option<DecidingRound>,
 }

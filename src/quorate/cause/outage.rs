@@ -8,7 +8,7 @@ use crate::model::rounds::Needs;
 use crate::model::{Command, NodeId, NodeSet, Notice, OutageCause, Span, Time};
 use crate::rounds::{Part, Round, RoundResult};
 use crate::scenario::{Words, words};
-use crate::sim::{Fault, Kind, Progress, Sieve};
+use crate::sim::{FaultSpec, Kind, Progress, Sieve};
 use crate::verdict::{Connectivity, Outage, RunSummary, Tenure};
 use std::sync::Arc;
 
@@ -63,18 +63,18 @@ impl<'a> Run<'a> {
         let refused = reading.refused_component(outage.from(), main);
         // Dynamic voting has adapted to the faults before the outage.
         if refused.is_some() {
-            let is_needed = |fault: &&Fault| {
+            let is_needed = |fault: &&FaultSpec| {
                 fault.from >= outage.from()
                     && fault.lasts_at(last)
                     && self.is_relevant(fault)
                     && main.shard.iter().any(|node| self.silences(fault, node))
             };
-            faults = self.cluster.plan().faults.iter().filter(is_needed).take(FAULTS_MAX.1).collect();
+            faults = self.cluster.faults().iter().filter(is_needed).take(FAULTS_MAX.1).collect();
         }
         let fits = |failure: &Account| {
             let began = failure.round.as_ref().map(Shown::began);
-            let is_named = |fault: &&Fault| failure.faults.contains(fault);
-            let acts = |fault: &&Fault| is_named(fault) || began >= Some(fault.from);
+            let is_named = |fault: &&FaultSpec| failure.faults.contains(fault);
+            let acts = |fault: &&FaultSpec| is_named(fault) || began >= Some(fault.from);
             is_open_question || faults.iter().any(is_named) && faults.iter().all(acts)
         };
         let delayed = || {
@@ -86,7 +86,8 @@ impl<'a> Run<'a> {
         let is_known =
             known.is_some() && failure.as_ref().and_then(|failure| failure.clauses.first()) == known;
         let failure = is_known.then(delayed).flatten().or(failure);
-        let is_told = |fault: &&Fault| failure.as_ref().is_some_and(|failure| failure.faults.contains(fault));
+        let is_told =
+            |fault: &&FaultSpec| failure.as_ref().is_some_and(|failure| failure.faults.contains(fault));
         // A failing election does not say what has become of the leader.
         let is_election = |failure: &Account| {
             is_leaderless && main == period && !failure.round.as_ref().is_some_and(Shown::is_replication)
@@ -166,7 +167,7 @@ impl<'a> Run<'a> {
 
     /// Says that the links are too slow for a quorum in a period without a leader, and names the fault if one is to blame.
     fn slow_links(&self, period: &Period) -> Option<Account> {
-        let (faults, shards) = (&self.cluster.plan().faults, &self.summary.shards);
+        let (faults, shards) = (self.cluster.faults(), &self.summary.shards);
         let starts =
             faults.iter().map(|fault| fault.from).filter(|at| (period.from..period.until).contains(at));
         let (at, state, cause) =
@@ -176,7 +177,7 @@ impl<'a> Run<'a> {
                     state.hindrance(shards).filter(|cause| matches!(cause, OutageCause::SlowLinks(_)))?;
                 Some((at, state, Words::each(|lang| explain::cause(cause, lang))))
             })?;
-        let is_to_blame = |(index, fault): &(usize, &Fault)| {
+        let is_to_blame = |(index, fault): &(usize, &FaultSpec)| {
             fault.lasts_at(at) && state.clone().without(*index).hindrance(shards).is_none()
         };
         Some(match faults.iter().enumerate().find(is_to_blame) {
@@ -216,10 +217,10 @@ impl<'a> Run<'a> {
 
     /// The faults behind a period of an outage, by the model of reach. If the nodes have adapted to them by then, they are
     /// those of an earlier period, which is returned with them.
-    pub(super) fn faults_behind(&self, outage: &Outage, period: &Period) -> (Period, Vec<&'a Fault>) {
+    pub(super) fn faults_behind(&self, outage: &Outage, period: &Period) -> (Period, Vec<&'a FaultSpec>) {
         let earlier =
             Vec::from_iter(Period::all(outage).take_while(|own| own.until <= period.from).chain([*period]));
-        let still_lasts = |fault: &&Fault| fault.until.is_none_or(|until| until >= period.from);
+        let still_lasts = |fault: &&FaultSpec| fault.until.is_none_or(|until| until >= period.from);
         let with_faults =
             |own: Period| (own, Vec::from_iter(self.faults_at_start(&own).into_iter().filter(still_lasts)));
         let mut found = earlier.into_iter().rev().take(FAULTS_MAX.1).map(with_faults);
@@ -227,14 +228,14 @@ impl<'a> Run<'a> {
     }
 
     /// The faults without any one of which the nodes could acknowledge a write at the start of a period, or else would lack less.
-    fn faults_at_start(&self, period: &Period) -> Vec<&'a Fault> {
+    fn faults_at_start(&self, period: &Period) -> Vec<&'a FaultSpec> {
         let state = Connectivity::at(self.cluster, !self.summary.leaders.is_empty(), period.from);
         let lack = |state: &Connectivity<'_>| {
             state
                 .outage(period.shard)
                 .or_else(|| state.hindrance(&self.summary.shards).filter(|own| own.id() == period.cause.id()))
         };
-        let (cause, all) = (lack(&state), self.cluster.plan().faults.iter().enumerate());
+        let (cause, all) = (lack(&state), self.cluster.faults().iter().enumerate());
         let lasting = all
             .filter(|(_, fault)| fault.lasts_at(period.from) && self.is_relevant(fault))
             .take(FAULTS_MAX.0);
@@ -274,7 +275,7 @@ impl<'a> Run<'a> {
     }
 
     /// Says what the nodes lack because of some faults, or else by which step a leader has left.
-    fn lack(&self, period: &Period, faults: &[&Fault]) -> Option<Account> {
+    fn lack(&self, period: &Period, faults: &[&FaultSpec]) -> Option<Account> {
         let cause = Words::each(|lang| explain::cause(period.cause, lang));
         let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
         if faults.is_empty() {

@@ -6,7 +6,7 @@ use super::votes::Gap;
 use crate::model::{ArgKind, NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Message, Part, Round};
 use crate::scenario::words;
-use crate::sim::{Fault, Kind, Sieve};
+use crate::sim::{FaultSpec, Kind, Sieve};
 use crate::verdict::Tenure;
 
 /// The same part of the edited run and of its original.
@@ -148,7 +148,7 @@ impl<'a> Pair<'a> {
     }
 
     /// Says that a message of the edited run arrives, in relation to a fault that used to stop it.
-    fn arrival(&self, message: &Message, fault: Option<&Fault>) -> Option<Account> {
+    fn arrival(&self, message: &Message, fault: Option<&FaultSpec>) -> Option<Account> {
         let (run, at) = (self.now.run, self.now.run.time(message.end?));
         let clause =
             words!("{message} arrives at {ms} ms", message = self.now.message(message), ms = at_ms(at));
@@ -187,8 +187,9 @@ impl<'a> Pair<'a> {
             ms = at_ms(now.from.0),
             other = before.node
         );
-        let is_involved =
-            |fault: &&Fault| [now.node, before.node].iter().any(|node| run.impairment(fault).stops(*node));
+        let is_involved = |fault: &&FaultSpec| {
+            [now.node, before.node].iter().any(|node| run.impairment(fault).stops(*node))
+        };
         let fault = run.changed(original, &[]).filter(is_involved);
         let account = match fault {
             Some(fault) if fault.lasts_at(before.from.0) => {
@@ -350,8 +351,7 @@ impl<'a> Pair<'a> {
         let (now, before) = if is_of_original { (twin, message) } else { (message, twin) };
         let (run, times) = (self.now.run, [self.now.run.time(now.end?), self.before.run.time(before.end?)]);
         let period = (Time(0), times[0].max(times[1]));
-        let is_new =
-            |fault: &&_| !self.before.run.cluster.plan().faults.contains(fault) && run.is_relevant(fault);
+        let is_new = |fault: &&_| !self.before.run.cluster.faults().contains(fault) && run.is_relevant(fault);
         let fault = [now.from, now.to].into_iter().filter_map(|node| run.stop_of(node, period)).find(is_new);
         let fault =
             fault.or(run.delay_of(now.from, now.to, run.time(now.sent))).filter(|_| times[0] != times[1])?;

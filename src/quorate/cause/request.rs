@@ -6,7 +6,7 @@ use crate::explain::{self, Period, ms};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{Words, words};
-use crate::sim::{Detail, Fault, FaultKind, Kind, Record, Sieve};
+use crate::sim::{Detail, FaultSpec, Kind, Record, Sieve};
 use crate::verdict::{Request, RequestOutcome};
 
 /// The most rounds during a request that are examined.
@@ -170,13 +170,12 @@ impl Run<'_> {
         }
         let other_obstacle = |run: &Run<'_>, request: &Request, other: &Run<'_>| {
             run.retries(request).iter().find_map(|retry| {
-                let is_own = |fault: &Fault| {
+                let is_own = |fault: &FaultSpec| {
                     let since = fault.from.max(retry.operation.called);
                     run.is_relevant(fault)
                         && !other
                             .cluster
-                            .plan()
-                            .faults
+                            .faults()
                             .iter()
                             .any(|theirs| theirs.kind == fault.kind && theirs.lasts_at(since))
                 };
@@ -211,7 +210,7 @@ impl Run<'_> {
         })
     }
 
-    fn sent_in_vain(&self, request: &Request, (node, at): (NodeId, Time), fault: &Fault) -> Words {
+    fn sent_in_vain(&self, request: &Request, (node, at): (NodeId, Time), fault: &FaultSpec) -> Words {
         let (request, state) = (name(request), self.state(fault));
         words!("{request} is sent to {node} at {ms} ms, but {state}", request, node, ms = at_ms(at), state)
     }
@@ -233,7 +232,7 @@ impl Run<'_> {
         let (node, at) = *self.attempts(request).last()?;
         let fault = self.stop_of(node, (at, self.wait(request).1)).filter(|fault| self.is_relevant(fault))?;
         let clause = match fault.from > at {
-            true if matches!(fault.kind, FaultKind::Pause { .. }) => words!(
+            true if fault.kind.is_pause() => words!(
                 "{node} has not finished {request}, and cannot continue while {state}",
                 node,
                 request = name(request),

@@ -2,10 +2,10 @@
 
 use crate::explain::{impairment, ms};
 use crate::model::picture::Layout;
-use crate::model::{Lang, Manner, NodeId, NodeSet, Notice, Span, Time};
+use crate::model::{Lang, NodeId, NodeSet, Notice, Span, Time};
 use crate::rounds::Rounds;
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::{Cluster, Fault, FaultKind, Kind, Record, Weather};
+use crate::sim::{Cluster, FaultSpec, FaultType, Kind, Record, Shutdown, Weather};
 use crate::verdict::{Impairment, RunSummary};
 use crate::view::{self, sequence::window};
 use std::sync::Arc;
@@ -21,9 +21,9 @@ pub(super) struct Run<'a> {
     /// Whether it is the original of an edited run.
     pub is_original: bool,
     /// The faults without which the finding is the same. They are never named.
-    pub irrelevant: Vec<Fault>,
+    pub irrelevant: Vec<FaultSpec>,
     /// The faults of the original run, if this is an edited one.
-    pub former: &'a [Fault],
+    pub former: &'a [FaultSpec],
 }
 
 /// The rounds of a part of a run.
@@ -37,11 +37,11 @@ pub(super) fn at_ms(at: Time) -> u64 {
     ms(Span(at.0))
 }
 
-fn overlaps(fault: &Fault, from: Time, until: Time) -> bool {
+fn overlaps(fault: &FaultSpec, from: Time, until: Time) -> bool {
     fault.from <= until && fault.until.is_none_or(|end| from < end)
 }
 
-pub(super) fn ends_before(fault: &Fault, other: &Fault) -> bool {
+pub(super) fn ends_before(fault: &FaultSpec, other: &FaultSpec) -> bool {
     fault.until.is_some_and(|until| other.until.is_none_or(|end| until < end))
 }
 
@@ -72,7 +72,7 @@ pub(super) fn joined(clauses: &[Words]) -> Words {
 }
 
 /// Adds the times of a fault to some words about it.
-pub(super) fn during(what: Words, fault: &Fault) -> Words {
+pub(super) fn during(what: Words, fault: &FaultSpec) -> Words {
     match fault.until {
         Some(until) => {
             words!("{what} ({from}–{until} ms)", what, from = at_ms(fault.from), until = at_ms(until))
@@ -132,46 +132,49 @@ impl<'a> Run<'a> {
         Reading { run: self, all: Rounds::of(self.cluster, window::back(self.cluster, middle, PAGES)..until) }
     }
 
-    pub(super) fn is_relevant(&self, fault: &Fault) -> bool {
+    pub(super) fn is_relevant(&self, fault: &FaultSpec) -> bool {
         !self.irrelevant.contains(fault)
     }
 
     /// A fault that passes a test at some time within a period, preferably a relevant and early one.
-    fn fault(&self, (from, until): (Time, Time), is_it: &dyn Fn(&Fault) -> bool) -> Option<&'a Fault> {
-        let all =
-            self.cluster.plan().faults.iter().filter(|fault| overlaps(fault, from, until) && is_it(fault));
+    fn fault(
+        &self,
+        (from, until): (Time, Time),
+        is_it: &dyn Fn(&FaultSpec) -> bool,
+    ) -> Option<&'a FaultSpec> {
+        let all = self.cluster.faults().iter().filter(|fault| overlaps(fault, from, until) && is_it(fault));
         all.min_by_key(|fault| (!self.is_relevant(fault), fault.from.max(from)))
     }
 
     /// The crash or pause that stops a node within a period.
-    pub(super) fn stop_of(&self, node: NodeId, period: (Time, Time)) -> Option<&'a Fault> {
+    pub(super) fn stop_of(&self, node: NodeId, period: (Time, Time)) -> Option<&'a FaultSpec> {
         self.fault(period, &|fault| self.impairment(fault).stops(node))
     }
 
     /// The partition or cut that blocks a link within a period.
-    pub(super) fn cut_of(&self, from: NodeId, to: NodeId, period: (Time, Time)) -> Option<&'a Fault> {
+    pub(super) fn cut_of(&self, from: NodeId, to: NodeId, period: (Time, Time)) -> Option<&'a FaultSpec> {
         self.fault(period, &|fault| {
             let mut alone = Weather::new(self.cluster.rule().nodes());
-            alone.turn(std::slice::from_ref(fault), 0, true);
+            alone.set_active(std::slice::from_ref(fault), 0, true);
             alone.cuts(from, to)
         })
     }
 
     /// The fault that delays a message which is sent at a time. On links that behave like TCP, a loss does that too.
-    pub(super) fn delay_of(&self, sender: NodeId, receiver: NodeId, at: Time) -> Option<&'a Fault> {
-        let is_slow = |fault: &Fault| matches!(fault.kind, FaultKind::Slow { from, to, .. } if from.contains(sender) && to.contains(receiver));
+    pub(super) fn delay_of(&self, sender: NodeId, receiver: NodeId, at: Time) -> Option<&'a FaultSpec> {
+        let is_slow = |fault: &FaultSpec| matches!(fault.kind, FaultType::Slow { from, to, .. } if from.contains(sender) && to.contains(receiver));
         let resent = || self.loss_at(at).filter(|_| self.cluster.plan().network.fifo);
         self.fault((at, at), &is_slow).or_else(resent).filter(|_| sender != receiver)
     }
 
     /// The fault that drops messages at random at a time.
-    pub(super) fn loss_at(&self, at: Time) -> Option<&'a Fault> {
-        self.fault((at, at), &|fault| matches!(fault.kind, FaultKind::Loss { .. }))
+    pub(super) fn loss_at(&self, at: Time) -> Option<&'a FaultSpec> {
+        self.fault((at, at), &|fault| matches!(fault.kind, FaultType::Loss { .. }))
     }
 
     /// The fault of this run that is one of the `others` at another time.
-    pub(super) fn moved(&self, others: &[Fault]) -> Option<&'a Fault> {
-        let faults = &self.cluster.plan().faults;
+    pub(super) fn moved(&self, others: &[FaultSpec]) -> Option<&'a FaultSpec> {
+        let faults = self.cluster.faults();
         others
             .iter()
             .filter(|old| !faults.contains(old))
@@ -179,54 +182,54 @@ impl<'a> Run<'a> {
     }
 
     /// The same, or else any relevant fault that the `original` run does not have.
-    pub(super) fn changed(&self, original: &Run<'_>, others: &[Fault]) -> Option<&'a Fault> {
+    pub(super) fn changed(&self, original: &Run<'_>, others: &[FaultSpec]) -> Option<&'a FaultSpec> {
         let is_new =
-            |fault: &&Fault| self.is_relevant(fault) && !original.cluster.plan().faults.contains(fault);
-        self.moved(others).or_else(|| self.cluster.plan().faults.iter().find(is_new))
+            |fault: &&FaultSpec| self.is_relevant(fault) && !original.cluster.faults().contains(fault);
+        self.moved(others).or_else(|| self.cluster.faults().iter().find(is_new))
     }
 
     /// A fault as the original run has it; `None` if it was added.
-    pub(super) fn original_fault(&self, fault: &Fault) -> Option<&'a Fault> {
-        let is_moved = |old: &&Fault| old.kind == fault.kind && !self.cluster.plan().faults.contains(old);
+    pub(super) fn original_fault(&self, fault: &FaultSpec) -> Option<&'a FaultSpec> {
+        let is_moved = |old: &&FaultSpec| old.kind == fault.kind && !self.cluster.faults().contains(old);
         self.former.iter().find(|old| *old == fault).or_else(|| self.former.iter().find(is_moved))
     }
 
     /// The first of the `others` that this run has too.
-    pub(super) fn kept(&self, others: &[Fault]) -> Option<&'a Fault> {
-        self.cluster.plan().faults.iter().find(|own| others.contains(own))
+    pub(super) fn kept(&self, others: &[FaultSpec]) -> Option<&'a FaultSpec> {
+        self.cluster.faults().iter().find(|own| others.contains(own))
     }
 
-    pub(super) fn impairment(&self, fault: &Fault) -> Impairment {
-        Impairment::of(fault, self.cluster.plan().manner(fault), self.cluster.rule().nodes())
+    pub(super) fn impairment(&self, fault: &FaultSpec) -> Impairment {
+        Impairment::of(fault, self.cluster.rule().nodes())
     }
 
-    pub(super) fn silences(&self, fault: &Fault, node: NodeId) -> bool {
+    pub(super) fn silences(&self, fault: &FaultSpec, node: NodeId) -> bool {
         self.impairment(fault).silences(node)
     }
 
     /// What a fault does and when, as a clause: `S1 is down (330–700 ms)`.
-    pub(super) fn state(&self, fault: &Fault) -> Words {
+    pub(super) fn state(&self, fault: &FaultSpec) -> Words {
         during(Words::each(|lang| impairment(self.impairment(fault).kind, lang)), fault)
     }
 
     /// A fault as a noun: `the crash of S1`.
-    pub(super) fn noun(&self, fault: &Fault) -> Words {
+    pub(super) fn noun(&self, fault: &FaultSpec) -> Words {
         match fault.kind {
-            FaultKind::Crash { node, .. } if self.cluster.plan().manner(fault) == Manner::PowerCut => {
+            FaultType::Crash { node, shutdown: Shutdown::PowerLoss, .. } => {
                 words!("the power failure of {node}", node)
             }
-            FaultKind::Crash { node, .. } => words!("the crash of {node}", node),
-            FaultKind::Pause { node } => words!("the pause of {node}", node),
-            FaultKind::Partition { .. } => words!("the partition"),
-            FaultKind::Cut { .. } => words!("the link failure"),
-            FaultKind::Slow { .. } => words!("the added delay"),
-            FaultKind::Loss { .. } => words!("the packet loss"),
-            FaultKind::Jump { .. } => words!("the clock jump"),
+            FaultType::Crash { node, .. } => words!("the crash of {node}", node),
+            FaultType::Pause { node } | FaultType::AgentPause { node } => words!("the pause of {node}", node),
+            FaultType::Partition { .. } => words!("the partition"),
+            FaultType::Cut { .. } => words!("the link failure"),
+            FaultType::Slow { .. } => words!("the added delay"),
+            FaultType::Loss { .. } => words!("the packet loss"),
+            FaultType::Jump { .. } => words!("the clock jump"),
         }
     }
 
     /// The same with its times.
-    pub(super) fn dated(&self, fault: &Fault) -> Words {
+    pub(super) fn dated(&self, fault: &FaultSpec) -> Words {
         during(self.noun(fault), fault)
     }
 

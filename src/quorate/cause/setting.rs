@@ -95,10 +95,8 @@ impl Run<'_> {
         {
             return Some(OtherStep::New(step));
         }
-        let common = self
-            .former
-            .iter()
-            .filter(|fault| self.cluster.plan().faults.contains(fault) && fault.from <= until);
+        let common =
+            self.former.iter().filter(|fault| self.cluster.faults().contains(fault) && fault.from <= until);
         let since =
             account.faults.iter().map(|fault| fault.from).min().or(common.map(|fault| fault.from).min());
         self.other_step(original, since.unwrap_or_default()).or_else(|| self.other_step(original, Time(0)))

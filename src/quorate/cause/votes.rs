@@ -3,17 +3,17 @@
 use super::run::{Reading, Run};
 use crate::model::{NodeId, NodeSet, Span, Time, Tone};
 use crate::rounds::{Answer, Message, Part, Round, RoundResult};
-use crate::sim::{Detail, Fault, Kind, Loss, Sieve};
+use crate::sim::{Detail, FaultSpec, Kind, Loss, Sieve};
 
 /// Why a vote is missing.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Gap<'a> {
     /// The voter is down or paused.
-    Stopped(&'a Fault),
+    Stopped(&'a FaultSpec),
     /// A fault stops the request, or the reply if the flag is set.
-    Blocked(&'a Fault, bool),
+    Blocked(&'a FaultSpec, bool),
     /// A fault stops the requests to some voters, and the replies from others.
-    Severed(&'a Fault),
+    Severed(&'a FaultSpec),
     /// The request or the reply is dropped manually.
     Dropped(bool),
     /// The network loses the request or the reply without a fault.
@@ -23,7 +23,7 @@ pub(super) enum Gap<'a> {
     /// The voter broadcasts a vote for another value, by the rule in this record.
     OtherValue(Option<usize>),
     /// The reply, or the request if the flag is not set, arrives this long after the round began, when it has ended.
-    Late(Span, bool, Option<&'a Fault>),
+    Late(Span, bool, Option<&'a FaultSpec>),
     /// The voter sends nothing.
     Silent,
     /// Nothing is wrong with the voter or its links.
@@ -31,7 +31,7 @@ pub(super) enum Gap<'a> {
 }
 
 impl<'a> Gap<'a> {
-    pub(super) const fn fault(self) -> Option<&'a Fault> {
+    pub(super) const fn fault(self) -> Option<&'a FaultSpec> {
         match self {
             Self::Stopped(fault) | Self::Blocked(fault, _) | Self::Severed(fault) => Some(fault),
             Self::Late(.., fault) => fault,

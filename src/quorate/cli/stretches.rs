@@ -107,7 +107,8 @@ fn range(text: &str, unit: u64) -> Option<(RangeInclusive<u64>, usize)> {
 
 /// The values that a document can have, within the run.
 fn valid(parameter: Parameter, scenario: &Scenario) -> RangeInclusive<u64> {
-    let (end, fault) = (scenario.duration.0, parameter.fault_in(scenario));
+    let fault = parameter.fault_in(scenario);
+    let (end, fault) = (scenario.duration.0, fault.as_ref());
     match parameter {
         Parameter::Fault(_) => 0..=end,
         Parameter::Start(_) => {

@@ -39,7 +39,7 @@ impl Downtime {
                 .iter()
                 .any(|own| is_hit(own.node, own.from.0, own.until.map_or(summary.end, |(at, _)| at)));
         let own = summary.downtime().0;
-        let has_faults = !run.plan().faults.is_empty() || run.plan().network.loss_ppm > 0;
+        let has_faults = !run.faults().is_empty() || run.plan().network.loss_ppm > 0;
         let seeds = if is_short(run) && has_faults { SEEDS } else { 0 };
         Sliced::new(async move {
             let mut range = (own, own);

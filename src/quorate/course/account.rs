@@ -2,7 +2,7 @@
 
 use crate::model::{Arg, ClientId, Deed, Inspection, Literals, NodeId, Time, Violation, Witness, said};
 use crate::scenario::{Claim, Scenario, What, Words, words};
-use crate::sim::{Cluster, FaultKind};
+use crate::sim::{Cluster, FaultType};
 use crate::verdict::{Request, RequestOutcome, RunSummary};
 
 /// Sentences, one after the other.
@@ -30,9 +30,9 @@ pub fn account(scenario: &Scenario, Violation { witness, at, .. }: &Violation) -
 
 /// The sentences about the restarts in a span of time.
 fn restarts(scenario: &Scenario, from: Time, until: Time) -> impl Iterator<Item = (Time, Words)> {
-    scenario.faults.iter().filter(|planned| planned.enabled).filter_map(move |planned| {
-        let FaultKind::Crash { node, .. } = planned.fault.kind else { return None };
-        let at = planned.fault.until.filter(|at| (from..=until).contains(at))?;
+    scenario.fault_specs().into_iter().filter(|fault| fault.enabled).filter_map(move |fault| {
+        let FaultType::Crash { node, .. } = fault.kind else { return None };
+        let at = fault.until.filter(|at| (from..=until).contains(at))?;
         Some((at, words!("{node} restarted at {ms} ms.", node, ms = ms(at))))
     })
 }

@@ -2,10 +2,10 @@
 
 use super::phases::{Fields, Phase, Phases};
 use super::{EXERCISES, named_in};
-use crate::model::{Lang, Manner, NodeSet, Quote, Spec, Time};
+use crate::model::{Lang, NodeSet, Quote, Spec, Time};
 use crate::scenario::exercises::scripted;
-use crate::scenario::{FAULTS_MAX, FaultEntry, INTERVENTIONS_MAX, Scenario, What, Words, words};
-use crate::sim::{Fault, FaultKind, Intervention};
+use crate::scenario::{FAULTS_MAX, INTERVENTIONS_MAX, Scenario, What, Words, words};
+use crate::sim::{FaultSpec, FaultType, Intervention};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -210,15 +210,13 @@ pub(super) fn with_jumps(mut scenario: Scenario) -> Scenario {
     let mut jumps = Vec::new();
     for hand in &scenario.interventions {
         if let Intervention::Timeout { node, at, .. } = *hand {
-            let kind = FaultKind::Jump { nodes: NodeSet::only(node), by_ms: JUMP_MS };
-            jumps.push(Fault { kind, from: Time(at.0.saturating_sub(500)), until: None });
+            let kind = FaultType::Jump { nodes: NodeSet::only(node), by_ms: JUMP_MS };
+            jumps.push(FaultSpec::new(kind, Time(at.0.saturating_sub(500)), None));
         }
     }
     jumps.dedup();
     jumps.truncate(FAULTS_MAX.saturating_sub(scenario.faults.len()));
-    scenario.edit_faults(|faults| {
-        faults.extend(jumps.into_iter().map(|jump| FaultEntry::new(jump, Manner::Plain)))
-    });
+    scenario.edit_faults(|faults| faults.extend(jumps));
     scenario
 }
 

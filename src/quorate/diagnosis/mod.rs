@@ -26,7 +26,7 @@ use crate::model::{Lang, NodeId, Text, Time, said};
 use crate::scenario::exercises::exercise_of;
 use crate::scenario::{Census, Claim, Scenario, What, Words};
 use crate::script::replay::{EVENTS_MAX, Replay, Step};
-use crate::sim::{Cluster, FaultKind};
+use crate::sim::{Cluster, FaultType};
 use finding::Finding;
 use history::History;
 use std::cell::Cell;
@@ -107,11 +107,8 @@ impl Diagnosis {
         let exercise = exercise_of(source).map(|exercise| exercise.id);
         let violation = run.violations().first();
         let is_defect = crate::script::defect(run).is_some_and(|(_, defect)| Some(defect) == violation);
-        let loses_disk = run
-            .plan()
-            .faults
-            .iter()
-            .any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }));
+        let loses_disk =
+            run.faults().iter().any(|fault| matches!(fault.kind, FaultType::Crash { amnesia: true, .. }));
         if is_defect || loses_disk || violation.map_or(exercise.is_none(), |it| it.event > EVENTS_MAX) {
             return None;
         }

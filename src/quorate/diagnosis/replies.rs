@@ -3,7 +3,7 @@
 use crate::model::{Literals, Op, Outcome, Span, Time};
 use crate::scenario::exercises::exercise_of;
 use crate::scenario::{Scenario, What, Words, words};
-use crate::sim::{Cluster, FaultKind, Kind};
+use crate::sim::{Cluster, FaultType, Kind};
 
 /// The time that a node may take to show a decision after it has acknowledged the write.
 const SHOW_WITHIN: Span = Span::ms(400);
@@ -26,7 +26,7 @@ pub fn wrong_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Tim
 fn premature(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
     let is_timely = !scenario.timers_by_hand
         && scenario.claims.iter().any(|claim| matches!(claim.what, What::Decided { .. }))
-        && run.plan().faults.iter().all(|fault| matches!(fault.kind, FaultKind::Partition { .. }));
+        && run.faults().iter().all(|fault| matches!(fault.kind, FaultType::Partition { .. }));
     let decided = run.trace().of_kind(Kind::Decide).next().map(|(_, decision)| decision.at());
     run.history().operations().iter().find_map(|write| {
         let ((at, node, outcome), value) = (write.returned?, write.command.op.value()?);

@@ -341,8 +341,9 @@ impl Picture {
             .chain(run.stuck().iter().map(|stuck| (lanes.x(stuck.at), true)))
             .filter(|(x, _)| (lanes.left..=lanes.width).contains(x))
             .collect();
-        let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
-        let (mut faults, known) = (view::windows(faults, &lanes, end, self.lang), scenario.names(self.lang));
+        let faults = scenario.fault_specs();
+        let (mut faults, known) =
+            (view::fault_windows(&faults, &lanes, end, self.lang), scenario.names(self.lang));
         faults.iter_mut().for_each(|mark| mark.label = known.apply(&mark.label));
         let breaks = wrong.iter().map(|(x, stuck)| broken(&lanes, *x, *stuck));
         let windows = breaks.chain(faults.iter().map(|mark| window(mark, lanes.scale))).collect();

@@ -111,7 +111,7 @@ impl Figure {
                 Field::Nodes | Field::Parameter(Parameter::Weight(_) | Parameter::Threshold(_))
             )
         });
-        let is_about_quorums = run.plan().faults.is_empty()
+        let is_about_quorums = run.faults().is_empty()
             && (self.view == View::Quorums || varies_votes && scenario.interventions.is_empty());
         self.about_picture(scenario, run, Statement::of(self, scenario, run, is_about_quorums))
     }

@@ -7,7 +7,7 @@ use crate::cause::{Brief, Cause};
 use crate::explain::{self, Fact, Tone, configuration_facts, facts, ms};
 use crate::model::{Lang, NodeSet, OutageCause, Span, Time};
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::{Cluster, FaultKind, Kind};
+use crate::sim::{Cluster, FaultType, Kind};
 use crate::verdict::{Outcome, Peak, Request, RequestOutcome, RunResult, RunSummary, Service};
 use crate::view::names;
 
@@ -449,8 +449,8 @@ impl Run<'_> {
 
     /// A run without requests or outages. Only requests would show the effect of slow or lossy links, or of wrong clocks.
     fn without_requests(&self) -> Statement {
-        let needs_requests = self.cluster.plan().faults.iter().any(|fault| {
-            matches!(fault.kind, FaultKind::Slow { .. } | FaultKind::Loss { .. } | FaultKind::Jump { .. })
+        let needs_requests = self.cluster.faults().iter().any(|fault| {
+            matches!(fault.kind, FaultType::Slow { .. } | FaultType::Loss { .. } | FaultType::Jump { .. })
         });
         let has_leader = self.summary.leaders.iter().any(|leader| leader.until.is_none());
         match self.peak.as_ref().map_or(has_leader, |peak| !peak.served.is_empty()) && !needs_requests {

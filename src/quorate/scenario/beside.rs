@@ -10,11 +10,11 @@ use super::format::fault::FAULTS;
 use super::format::form::*;
 use super::format::marks::OWN;
 use super::format::votes::OtherWeights;
-use super::{AsWritten, Claim, FaultEntry, Planned, Quorums, TITLE_MAX};
+use super::{AsWritten, Claim, Planned, Quorums, TITLE_MAX};
 use crate::catalogue::Entry;
 use crate::model::{COPIES, SettingValue, Settings};
 use crate::quorum::{Rule, apart};
-use crate::sim::{Change, Intervention, Network};
+use crate::sim::{Change, FaultSpec, Intervention, Network};
 use serde_json::Value;
 
 /// The part of a scenario that belongs to the second protocol alone.
@@ -56,7 +56,7 @@ pub struct Fork {
 pub(crate) struct SecondRun {
     beside: Box<Beside>,
     /// They replace the faults of its fork.
-    fork_faults: Vec<FaultEntry>,
+    fork_faults: Vec<FaultSpec>,
     /// Its pinned thresholds.
     as_written: AsWritten,
 }
@@ -171,7 +171,7 @@ impl Scenario {
     /// The second run, if there is one.
     pub(crate) fn second(&self) -> Option<SecondRun> {
         let (beside, as_written) = (self.beside.clone()?, self.as_written.swapped());
-        Some(SecondRun { beside, fork_faults: self.fork_entries(), as_written })
+        Some(SecondRun { beside, fork_faults: self.fork_fault_specs(), as_written })
     }
 
     /// Replaces the second run.
@@ -188,7 +188,7 @@ impl Scenario {
         let network = self.network_for(&[self.entry, second]);
         let mut paired = Self { beside: beside.map(Box::new), network, ..self.clone() };
         paired.as_written.second = None;
-        paired.set_fork_faults(self.fault_entries());
+        paired.set_fork_faults(self.fault_specs());
         paired
     }
 
@@ -318,7 +318,7 @@ forms! {
 struct ForkFields {
     name: String,
     weights: Vec<u8>,
-    faults: Vec<FaultEntry>,
+    faults: Vec<FaultSpec>,
 }
 
 object! {
@@ -330,7 +330,7 @@ object! {
         /// The weight of each node. Defaults to the weights of the first run.
         weights: OtherWeights.or_usual(run.weights.clone());
         /// The faults. Defaults to the faults of the first run.
-        faults: FAULTS.or_usual(run.fault_entries());
+        faults: FAULTS.or_usual(run.fault_specs());
     }
 }
 

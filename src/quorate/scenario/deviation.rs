@@ -2,8 +2,9 @@
 
 use super::format::document::{copy_field, differs, unmarked};
 use super::format::marks::{ALIAS, SAID, SHOWN};
-use super::{FaultEntry, Parameter, Scenario};
+use super::{Parameter, Scenario};
 use crate::model::NodeId;
+use crate::sim::FaultSpec;
 
 /// The fields whose edits are listed item by item.
 const ITEMISED: [&str; 6] = ["weights", "thresholds", "settings", "flaws", "faults", "by_hand"];
@@ -47,10 +48,10 @@ impl Deviation {
         let flaws = spec.flaws.iter().enumerate().filter(|(_, one)| before.flaw(one.id) != now.flaw(one.id));
         all.extend(flaws.map(|(index, _)| Self::Flaw(index)));
         let [before, now] = [original, copy].map(fault_groups);
-        let first_of = |groups: &[Vec<FaultEntry>], group: Option<usize>| {
+        let first_of = |groups: &[Vec<FaultSpec>], group: Option<usize>| {
             group.map(|group| groups[..group].iter().map(Vec::len).sum())
         };
-        let faults = changed_items(&before, &now, |a, b| a[0].fault.kind == b[0].fault.kind);
+        let faults = changed_items(&before, &now, |a, b| a[0].kind.to_released() == b[0].kind.to_released());
         all.extend(
             faults.into_iter().map(|(old, new)| Self::Fault((first_of(&before, old), first_of(&now, new)))),
         );
@@ -111,7 +112,7 @@ impl Deviation {
             }
             Self::Fault((old, new)) => {
                 let [before, mut now] = [original, copy].map(fault_groups);
-                let group_of = |groups: &[Vec<FaultEntry>], fault: Option<usize>| {
+                let group_of = |groups: &[Vec<FaultSpec>], fault: Option<usize>| {
                     groups
                         .iter()
                         .enumerate()
@@ -136,8 +137,8 @@ fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
 }
 
 /// The faults, with those of all nodes of a site as one.
-fn fault_groups(scenario: &Scenario) -> Vec<Vec<FaultEntry>> {
-    let (mut entries, mut groups) = (scenario.fault_entries(), Vec::new());
+fn fault_groups(scenario: &Scenario) -> Vec<Vec<FaultSpec>> {
+    let (mut entries, mut groups) = (scenario.fault_specs(), Vec::new());
     while !entries.is_empty() {
         groups.push(entries.drain(..scenario.of_one_site(&entries)).collect());
     }

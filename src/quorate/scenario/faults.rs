@@ -1,70 +1,34 @@
-//! The faults of a scenario, each with its manner.
+//! Reads and edits the faults of a scenario as [`FaultSpec`]s.
 //!
-//! Manners are stored beside the faults, by node and start. Whatever moves, replaces or removes faults therefore does
-//! it to [`FaultEntry`]s, which carry their manners along.
+//! A scenario stores its faults in several released fields. Use [`Scenario::edit_faults`] to keep them consistent.
 
 use super::{Planned, Scenario};
 use crate::model::{Manner, Manners, NodeId, Time};
-use crate::sim::{Fault, FaultKind};
+use crate::sim::{Fault, FaultSpec, FaultType, Shutdown};
 use std::ops::Range;
 
-/// All that a scenario says of one fault.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct FaultEntry {
-    pub fault: Fault,
-    pub enabled: bool,
-    pub manner: Manner,
+fn decode(faults: &[Planned], manners: &Manners, index: usize) -> Option<FaultSpec> {
+    let Planned { fault, enabled } = faults.get(index)?;
+    let mut spec = manners.decode(fault, faults[..index].iter().map(|planned| &planned.fault));
+    spec.enabled = *enabled;
+    Some(spec)
 }
 
-impl FaultEntry {
-    /// A fault that happens.
-    pub(crate) const fn new(fault: Fault, manner: Manner) -> Self {
-        Self { fault, enabled: true, manner }
-    }
-
-    /// The node that a crash or a pause hits.
-    pub(super) const fn victim(&self) -> Option<NodeId> {
-        let (FaultKind::Crash { node, .. } | FaultKind::Pause { node }) = self.fault.kind else {
-            return None;
-        };
-        Some(node)
-    }
-
-    /// The same crash or pause of another node.
-    pub(super) fn hitting(&self, other: NodeId) -> Self {
-        let mut entry = self.clone();
-        if let FaultKind::Crash { node, .. } | FaultKind::Pause { node } = &mut entry.fault.kind {
-            *node = other;
-        }
-        entry
-    }
+fn decode_all(faults: &[Planned], manners: &Manners) -> Vec<FaultSpec> {
+    (0..faults.len()).filter_map(|index| decode(faults, manners, index)).collect()
 }
 
-/// Joins faults with their manners.
-fn join(faults: &[Planned], manners: &Manners) -> Vec<FaultEntry> {
-    let entry = |Planned { fault, enabled }: &Planned| FaultEntry {
-        fault: fault.clone(),
-        enabled: *enabled,
-        manner: manners.of(fault),
-    };
-    faults.iter().map(entry).collect()
-}
-
-/// Splits entries into faults and their manners.
-fn split(entries: Vec<FaultEntry>) -> (Vec<Planned>, Manners) {
-    let (mut faults, mut manners) = (Vec::new(), Manners::default());
-    for FaultEntry { fault, enabled, manner } in entries {
-        manners.insert(&fault, manner);
-        faults.push(Planned { fault, enabled });
-    }
-    (faults, manners)
+fn encode(specs: Vec<FaultSpec>) -> (Vec<Planned>, Manners) {
+    let (faults, manners) = Manners::encode(&specs);
+    let planned = faults.into_iter().zip(specs).map(|(fault, spec)| Planned { fault, enabled: spec.enabled });
+    (planned.collect(), manners)
 }
 
 impl Scenario {
     /// The manner of one of the scenario's faults.
     #[must_use]
     pub fn manner(&self, fault: &Fault) -> Manner {
-        self.manners()[0].of(fault)
+        self.manners()[0].of(fault, self.faults.iter().map(|planned| &planned.fault))
     }
 
     /// Whether a fault is a clean stop.
@@ -77,60 +41,103 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn promises_with_power_cut(&self, property: &str) -> bool {
-        let kind = FaultKind::Crash { node: NodeId(0), amnesia: false };
-        let cut = FaultEntry::new(Fault { kind, from: Time(u64::MAX), until: None }, Manner::PowerCut);
+        let kind = FaultType::Crash { node: NodeId(0), amnesia: false, shutdown: Shutdown::PowerLoss };
+        let cut = FaultSpec::new(kind, Time(u64::MAX), None);
         let mut worse = self.clone();
         worse.edit_faults(|faults| faults.push(cut));
         worse.promises(property)
     }
 
-    /// The faults with their manners.
-    pub(crate) fn fault_entries(&self) -> Vec<FaultEntry> {
-        join(&self.faults, &self.manners()[0])
+    /// Returns the manners of the faults in the run, which omits disabled faults.
+    pub(super) fn manners_in_run(&self) -> Manners {
+        let [stored, _] = self.manners();
+        if stored.clean.is_empty() && stored.others.is_empty() {
+            return Manners::default();
+        }
+        let mut faults = decode_all(&self.faults, &stored);
+        faults.retain(|fault| fault.enabled);
+        if !self.entry.has_agent {
+            faults.iter_mut().for_each(|fault| fault.kind.widen_agent_pause());
+        }
+        Manners::encode(&faults).1
+    }
+
+    /// Returns the fault at `index`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fault_spec(&self, index: usize) -> Option<FaultSpec> {
+        decode(&self.faults, &self.manners()[0], index)
+    }
+
+    /// Appends a fault.
+    pub(crate) fn push_fault(&mut self, fault: FaultSpec) {
+        // The search appends many faults, and those without a manner leave the others' encoding unchanged.
+        if fault.kind.manner() == Manner::Plain {
+            self.faults.push(Planned { fault: fault.to_released(), enabled: fault.enabled });
+        } else {
+            self.edit_faults(|faults| faults.push(fault));
+        }
+    }
+
+    /// Applies the same change to the scenario's faults and to those of its fork.
+    pub(crate) fn edit_faults_of_both_runs(&mut self, change: impl Fn(&mut Vec<FaultSpec>)) {
+        self.edit_faults(&change);
+        let mut of_fork = self.fork_fault_specs();
+        change(&mut of_fork);
+        self.set_fork_faults(of_fork);
+    }
+
+    /// Returns all faults, including disabled ones.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fault_specs(&self) -> Vec<FaultSpec> {
+        decode_all(&self.faults, &self.manners()[0])
     }
 
     /// Replaces the faults and their manners.
-    pub(crate) fn set_faults(&mut self, entries: Vec<FaultEntry>) {
+    pub(crate) fn set_faults(&mut self, entries: Vec<FaultSpec>) {
         let mut manners = self.manners();
-        (self.faults, manners[0]) = split(entries);
+        (self.faults, manners[0]) = encode(entries);
         self.set_manners(manners);
     }
 
     /// Changes the faults. Each keeps its manner, wherever it moves.
-    pub(crate) fn edit_faults(&mut self, change: impl FnOnce(&mut Vec<FaultEntry>)) {
-        let mut entries = self.fault_entries();
+    pub(crate) fn edit_faults(&mut self, change: impl FnOnce(&mut Vec<FaultSpec>)) {
+        let mut entries = self.fault_specs();
         change(&mut entries);
         self.set_faults(entries);
     }
 
     /// The faults of the fork with their manners; empty if there is no fork.
-    pub(super) fn fork_entries(&self) -> Vec<FaultEntry> {
+    pub(crate) fn fork_fault_specs(&self) -> Vec<FaultSpec> {
         let fork = self.beside.as_ref().and_then(|beside| beside.fork.as_ref());
-        join(fork.map_or(&[], |fork| &fork.faults), &self.manners()[1])
+        decode_all(fork.map_or(&[], |fork| &fork.faults), &self.manners()[1])
     }
 
     /// Replaces the faults of the fork, if there is one, and their manners.
-    pub(crate) fn set_fork_faults(&mut self, entries: Vec<FaultEntry>) {
+    pub(crate) fn set_fork_faults(&mut self, entries: Vec<FaultSpec>) {
         let [own, _] = self.manners();
         let mut of_fork = Manners::default();
         if let Some(fork) = self.beside.as_mut().and_then(|beside| beside.fork.as_mut()) {
-            (fork.faults, of_fork) = split(entries);
+            (fork.faults, of_fork) = encode(entries);
         }
         self.set_manners([own, of_fork]);
     }
 
     /// Drops the manners of faults that are gone.
     pub(super) fn fit_manners(&mut self) {
-        self.set_faults(self.fault_entries());
-        self.set_fork_faults(self.fork_entries());
+        self.set_faults(self.fault_specs());
+        self.set_fork_faults(self.fork_fault_specs());
     }
 
     /// The number of faults at the head of a list that are one fault of a whole site: they follow its nodes in order,
     /// and differ in nothing else. It is 1 if there is no such site.
-    pub(super) fn of_one_site(&self, faults: &[FaultEntry]) -> usize {
+    pub(super) fn of_one_site(&self, faults: &[FaultSpec]) -> usize {
         let Some(first) = faults.first() else { return 1 };
-        let site = first.victim().and_then(|node| self.sites.iter().find(|site| site.nodes.contains(node)));
-        let is_same = |(node, entry): (NodeId, &FaultEntry)| first.hitting(node) == *entry;
+        let site =
+            first.kind.node().and_then(|node| self.sites.iter().find(|site| site.nodes.contains(node)));
+        let is_same =
+            |(node, entry): (NodeId, &FaultSpec)| first.with_kind(first.kind.with_node(node)) == *entry;
         site.filter(|site| site.nodes.len() <= faults.len() && site.nodes.iter().zip(faults).all(is_same))
             .map_or(1, |site| site.nodes.len())
     }
@@ -138,7 +145,7 @@ impl Scenario {
     /// The indices of the faults that a document gives as one with the fault at `place`.
     #[must_use]
     pub fn together(&self, place: usize) -> Range<usize> {
-        let (entries, mut start) = (self.fault_entries(), 0);
+        let (entries, mut start) = (self.fault_specs(), 0);
         loop {
             let end = start + self.of_one_site(entries.get(start..).unwrap_or_default());
             if place < end {
@@ -149,12 +156,12 @@ impl Scenario {
     }
 
     /// Replaces a fault. If only its window changes, the other faults of its site follow.
-    pub(crate) fn set_fault(&mut self, place: usize, fault: Fault) {
-        let Some(old) = self.faults.get(place) else { return };
-        let followers = if old.fault.kind == fault.kind { self.together(place) } else { place..place + 1 };
+    pub(crate) fn set_fault(&mut self, place: usize, fault: FaultSpec) {
+        let Some(old) = self.fault_spec(place) else { return };
+        let followers = if old.kind == fault.kind { self.together(place) } else { place..place + 1 };
         self.edit_faults(|entries| {
-            entries[place].fault.kind = fault.kind;
-            for FaultEntry { fault: own, .. } in &mut entries[followers] {
+            entries[place].kind = fault.kind;
+            for own in &mut entries[followers] {
                 (own.from, own.until) = (fault.from, fault.until);
             }
         });

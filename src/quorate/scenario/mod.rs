@@ -58,7 +58,6 @@ pub use compat::*;
 #[doc(hidden)]
 pub use deviation::Deviation;
 pub use error::{Found, Refusal};
-pub(crate) use faults::FaultEntry;
 pub(crate) use format::conditions::keep_nodes;
 #[cfg(feature = "cli")]
 pub(crate) use format::document::beyond_exec;
@@ -109,8 +108,8 @@ pub use written::AsWritten;
 
 use crate::catalogue::{self, Entry};
 use crate::model::{
-    Figure, Latency, Lie, Manner, Manners, NodeId, NodeSet, PhaseWord, Settings, Setup, Site, Span, Spec,
-    Term, Time, Witness,
+    FaultKey, Figure, Latency, Lie, Manner, Manners, NodeId, NodeSet, PhaseWord, Settings, Setup, Site, Span,
+    Spec, Term, Time, Witness,
 };
 use crate::quorum::Rule;
 use crate::sim::{Change, ClientPlan, Clock, Cluster, Delay, Fault, Intervention, Network, Plan};
@@ -165,6 +164,9 @@ pub struct Scenario {
     /// The faults of any other manner, and the same for a fork.
     #[doc(hidden)]
     pub other_manners: [Vec<(NodeId, Time, Manner)>; 2],
+    /// The manners of faults that their node and start time do not identify, for this run and for its fork.
+    #[doc(hidden)]
+    pub manner_overrides: [Vec<(FaultKey, Manner)>; 2],
     /// The document of the real cluster of which the run is a model: see [`crate::survive`].
     pub cluster: Option<Arc<serde_json::Value>>,
     /// A threshold for each phase of the protocol.
@@ -251,6 +253,7 @@ impl Scenario {
             stops: Vec::new(),
             fork_stops: Vec::new(),
             other_manners: Default::default(),
+            manner_overrides: Default::default(),
             cluster: None,
             quorums: None,
             as_written: AsWritten::default(),
@@ -285,14 +288,19 @@ impl Scenario {
     fn manners(&self) -> [Manners; 2] {
         let [own, of_fork] = self.other_manners.clone();
         [
-            Manners { clean: self.stops.clone(), others: own },
-            Manners { clean: self.fork_stops.clone(), others: of_fork },
+            Manners { clean: self.stops.clone(), others: own, overrides: self.manner_overrides[0].clone() },
+            Manners {
+                clean: self.fork_stops.clone(),
+                others: of_fork,
+                overrides: self.manner_overrides[1].clone(),
+            },
         ]
     }
 
     fn set_manners(&mut self, [own, of_fork]: [Manners; 2]) {
         (self.stops, self.fork_stops) = (own.clean, of_fork.clean);
         self.other_manners = [own.others, of_fork.others];
+        self.manner_overrides = [own.overrides, of_fork.overrides];
     }
 
     /// The protocol's description.

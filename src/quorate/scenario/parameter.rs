@@ -3,7 +3,7 @@
 use super::Scenario;
 use crate::model::{NodeId, Setting, SettingKind, SettingValue, Span, Time};
 use crate::quorum::WEIGHT_MAX;
-use crate::sim::Fault;
+use crate::sim::FaultSpec;
 use std::ops::RangeInclusive;
 
 /// The shortest fault that dragging makes.
@@ -37,8 +37,8 @@ impl Parameter {
         }
     }
 
-    pub(crate) fn fault_in(self, scenario: &Scenario) -> Option<&Fault> {
-        Some(&scenario.faults.get(self.fault()?)?.fault)
+    pub(crate) fn fault_in(self, scenario: &Scenario) -> Option<FaultSpec> {
+        scenario.fault_spec(self.fault()?)
     }
 
     /// The field of a document that it belongs to.
@@ -172,12 +172,10 @@ impl Parameter {
         let (mut changed, at) = (scenario.clone(), Time(value));
         match self {
             Self::Fault(place) => changed.set_fault(place, self.fault_in(scenario)?.moved_to(at)),
-            Self::Start(place) => {
-                changed.set_fault(place, Fault { from: at, ..self.fault_in(scenario)?.clone() })
-            }
+            Self::Start(place) => changed.set_fault(place, self.fault_in(scenario)?.with_start(at)),
             Self::End(place) => {
                 let until = Some(at).filter(|until| until.0 <= scenario.duration.0);
-                changed.set_fault(place, Fault { until, ..self.fault_in(scenario)?.clone() });
+                changed.set_fault(place, self.fault_in(scenario)?.with_end(until));
             }
             Self::Weight(node) => changed.weigh(node, u8::try_from(value).ok()?),
             Self::Threshold(phase) => {
@@ -191,7 +189,7 @@ impl Parameter {
                 }
             }
         }
-        let is_backwards = |fault: &Fault| fault.until.is_some_and(|until| until <= fault.from);
+        let is_backwards = |fault: FaultSpec| fault.until.is_some_and(|until| until <= fault.from);
         (!self.fault_in(&changed).is_some_and(is_backwards)).then_some(changed)
     }
 }

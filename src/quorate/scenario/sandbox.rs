@@ -93,7 +93,7 @@ impl Scenario {
         if entry.takes_logs && entry.state.is_some() {
             other.logs.clone_from(&self.logs);
         }
-        other.set_faults(self.fault_entries());
+        other.set_faults(self.fault_specs());
         Some(other)
     }
 
@@ -130,10 +130,10 @@ impl Scenario {
 
     /// Removes the faults, repairs and manual actions after a time.
     pub(crate) fn forget_after(&mut self, now: Time) {
-        self.edit_faults(|faults| faults.retain(|entry| entry.fault.from <= now));
-        for planned in &mut self.faults {
-            planned.fault.until.take_if(|until| *until > now);
-        }
+        self.edit_faults(|faults| {
+            faults.retain(|fault| fault.from <= now);
+            faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > now));
+        });
         self.interventions.retain_mut(|action| {
             if let Intervention::Hold { until, .. } = action {
                 until.take_if(|until| *until > now);

@@ -2,7 +2,7 @@
 
 use super::format::document::{OF_MODEL, READERS, differs};
 use super::{Beat, Scenario, Task};
-use crate::model::{Expr, Heeds, Manner, NodeId, NodeSet, PRIORITY_USUAL, Rule, Site, Topology};
+use crate::model::{Expr, Heeds, NodeId, NodeSet, PRIORITY_USUAL, Rule, Site, Topology};
 
 /// Claims name a node by its id, which has room for more than there are nodes. From here on, an id stands for the site
 /// of a node.
@@ -30,9 +30,7 @@ impl Scenario {
         let (heeds, mut topology) = (self.entry.heeds, Topology::default());
         topology.sites.clone_from(&self.sites);
         topology.latencies.clone_from(&self.latencies);
-        let [mut manners, _] = self.manners();
-        manners.others.retain(|(.., manner)| *manner != Manner::Agent || self.entry.has_agent);
-        topology.set_manners(manners);
+        topology.set_manners(self.manners_in_run());
         topology.lies.clone_from(&self.lies);
         topology.consecutive_values = self.consecutive_values;
         topology.leader = self.leader.filter(|_| heeds.leader);

@@ -4,7 +4,7 @@
 use super::draft::Draft;
 use crate::model::{Log, NodeId, NodeSet, Notice, Span, Time};
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Delay, FaultKind, Kind, Moment as SeekTo, Progress};
+use crate::sim::{Cluster, Delay, FaultType, Kind, Moment as SeekTo, Progress};
 use std::collections::BTreeSet;
 
 /// Something notable that happened in the first run.
@@ -95,13 +95,13 @@ pub(super) fn take(draft: &mut Draft, moments: &[Moment]) {
         let until = from + draft.quarters(2, most);
         let (alone, everyone) = (NodeSet::only(node), NodeSet::full(draft.nodes()));
         match draft.chance.below(10) {
-            0..3 => draft.fault(FaultKind::Crash { node, amnesia: false }, from, until),
-            3 => draft.fault(FaultKind::Pause { node }, from, until),
-            4 => draft.fault(FaultKind::Partition { groups: vec![alone] }, from, until),
-            5 => draft.fault(FaultKind::Cut { from: alone, to: everyone.minus(alone) }, from, until),
+            0..3 => draft.fault(FaultType::crash(node), from, until),
+            3 => draft.fault(FaultType::Pause { node }, from, until),
+            4 => draft.fault(FaultType::Partition { groups: vec![alone] }, from, until),
+            5 => draft.fault(FaultType::Cut { from: alone, to: everyone.minus(alone) }, from, until),
             6 => {
                 let extra = Delay::Constant(draft.quarters(4, 40));
-                draft.fault(FaultKind::Slow { from: alone, to: everyone, extra }, from, until);
+                draft.fault(FaultType::Slow { from: alone, to: everyone, extra }, from, until);
             }
             7 => draft.propose(node, from),
             _ => draft.time_out(node, from),

@@ -6,7 +6,7 @@
 use super::draft::Draft;
 use super::rounds::{self, quorum};
 use crate::model::{Key, NodeId, NodeSet, Op, Span};
-use crate::sim::{Delay, FaultKind, Intervention};
+use crate::sim::{Delay, FaultType, Intervention};
 
 /// The length of a schedule until its end is known, in time units.
 const LENGTH: u64 = 200;
@@ -80,7 +80,7 @@ impl Brief<'_> {
         let rivals = self.rivals();
         if self.draft.one_in(2) {
             for [from, to] in [rivals, [rivals[1], rivals[0]]].map(|pair| pair.map(NodeSet::only)) {
-                self.draft.fault(FaultKind::Cut { from, to }, 0, u64::MAX);
+                self.draft.fault(FaultType::Cut { from, to }, 0, u64::MAX);
             }
         }
         let (mut now, restarts) = (unit, self.draft.one_in(2));
@@ -174,7 +174,7 @@ impl Brief<'_> {
                 let (from, to, most) =
                     if self.draft.one_in(2) { (leader, others, 16) } else { (others, leader, 100) };
                 let extra = Delay::Constant(self.draft.quarters(most / 2, most));
-                self.draft.fault(FaultKind::Slow { from, to, extra }, now, now + unit + unit / 2);
+                self.draft.fault(FaultType::Slow { from, to, extra }, now, now + unit + unit / 2);
             }
             self.write(actor, now);
             now += 2 * unit;
@@ -186,12 +186,12 @@ impl Brief<'_> {
 
     fn connect(&mut self, group: NodeSet, from: u64, until: u64) {
         if group != self.draft.everyone() {
-            self.draft.fault(FaultKind::Partition { groups: vec![group] }, from, until);
+            self.draft.fault(FaultType::Partition { groups: vec![group] }, from, until);
         }
     }
 
     fn restart(&mut self, node: NodeId, at: u64) {
-        self.draft.fault(FaultKind::Crash { node, amnesia: false }, at, at + self.draft.unit / 4);
+        self.draft.fault(FaultType::crash(node), at, at + self.draft.unit / 4);
     }
 
     fn write(&mut self, node: NodeId, at: u64) {

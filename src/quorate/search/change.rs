@@ -2,8 +2,8 @@
 
 use crate::model::{NodeId, NodeSet, Span, Spec, Time};
 use crate::quorum::Rule;
-use crate::scenario::{DURATION_MAX, FaultEntry, Scenario};
-use crate::sim::{FaultKind, Intervention, Which};
+use crate::scenario::{DURATION_MAX, Scenario};
+use crate::sim::{FaultType, Intervention, Which};
 
 /// The shortest window of a fault, in µs.
 const WINDOW_LEAST: u64 = 1_000;
@@ -28,7 +28,7 @@ pub(super) fn each_time(scenario: &mut Scenario, mut change: impl FnMut(usize, T
         place += 1;
     };
     scenario.edit_faults(|faults| {
-        for FaultEntry { fault, .. } in faults {
+        for fault in faults {
             changed(&mut fault.from);
             if let Some(until) = &mut fault.until {
                 changed(until);
@@ -129,14 +129,15 @@ pub(super) fn nudged(best: &Scenario, place: usize) -> Option<Scenario> {
 pub(super) fn reshaped(best: &Scenario, place: usize) -> Option<Scenario> {
     let nodes = best.instances();
     let mut scenario = best.clone();
-    let planned = scenario.faults.get_mut(place / nodes)?;
+    let mut fault = best.fault_spec(place / nodes)?;
     let node = NodeSet::only(NodeId::at(place % nodes));
-    if let FaultKind::Partition { groups } = &mut planned.fault.kind
+    if let FaultType::Partition { groups } = &mut fault.kind
         && let [group] = groups.as_mut_slice()
     {
         let other = if group.and(node).is_empty() { group.or(node) } else { group.minus(node) };
         if !other.is_empty() {
             *group = other;
+            scenario.set_fault(place / nodes, fault);
         }
     }
     Some(scenario)
@@ -149,23 +150,17 @@ const OF_A_FAULT: usize = 5;
 pub(super) fn window(best: &Scenario, place: usize) -> Option<Scenario> {
     let (which, how) = (place / OF_A_FAULT, place % OF_A_FAULT);
     let mut scenario = best.clone();
-    let planned = best.faults.get(which)?;
+    let mut faults = best.fault_specs();
+    let name = faults.get(which)?.kind.name();
+    let mut later = (which + 1..faults.len()).filter(|index| faults[*index].kind.name() == name);
     if how == 0 {
-        scenario.faults[which].fault.until = None;
-        return Some(scenario);
+        faults[which].until = None;
+    } else if let Some(other) = later.nth(how - 1) {
+        // The fault is extended to the end of a later one of its kind, which is removed.
+        let until = faults.remove(other).until;
+        faults[which].until = faults[which].until.zip(until).map(|(one, two)| one.max(two));
     }
-    let like = |kind: &FaultKind| std::mem::discriminant(kind) == std::mem::discriminant(&planned.fault.kind);
-    let mut next = best.faults.iter().enumerate().skip(which + 1).filter(|(_, p)| like(&p.fault.kind));
-    // The fault is extended to the end of a later one of its kind, which is removed.
-    if let Some((other, later)) = next.nth(how - 1) {
-        let until = later.fault.until;
-        let own = &mut scenario.faults[which].fault;
-        own.until = match (own.until, until) {
-            (Some(one), Some(two)) => Some(one.max(two)),
-            (None, _) | (_, None) => None,
-        };
-        scenario.edit_faults(|faults| _ = faults.remove(other));
-    }
+    scenario.set_faults(faults);
     Some(scenario)
 }
 
@@ -204,23 +199,24 @@ pub(super) fn without_node(best: &Scenario, place: usize) -> Option<Scenario> {
         std::cmp::Ordering::Greater => Some(NodeId::at(node.index() - 1)),
     };
     let set = |set: NodeSet| set.iter().filter_map(kept).collect::<NodeSet>();
-    let mut faults = scenario.fault_entries();
-    faults.retain_mut(|entry| match &mut entry.fault.kind {
-        FaultKind::Crash { node, .. } | FaultKind::Pause { node } => renamed(node, kept),
-        FaultKind::Partition { groups } => {
+    let mut faults = scenario.fault_specs();
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
+    faults.retain_mut(|entry| match &mut entry.kind {
+        FaultType::Partition { groups } => {
             groups.iter_mut().for_each(|group| *group = set(*group));
             groups.retain(|group| !group.is_empty());
             !groups.is_empty()
         }
-        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => {
+        FaultType::Cut { from, to } | FaultType::Slow { from, to, .. } => {
             (*from, *to) = (set(*from), set(*to));
             true
         }
-        FaultKind::Loss { .. } => true,
-        FaultKind::Jump { nodes, .. } => {
+        FaultType::Loss { .. } => true,
+        FaultType::Jump { nodes, .. } => {
             *nodes = set(*nodes);
             !nodes.is_empty()
         }
+        kind => kind.node().and_then(kept).map(|node| *kind = kind.with_node(node)).is_some(),
     });
     scenario.set_faults(faults);
     scenario.interventions.retain_mut(|hand| match hand {

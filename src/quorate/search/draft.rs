@@ -4,8 +4,8 @@ use super::sight::Sight;
 use crate::catalogue::Assumption;
 use crate::model::{Key, NodeId, NodeSet, Op, Span, SpanRange, Time, Value};
 use crate::quorum::Rule;
-use crate::scenario::{EVERY_LEAST, FAULTS_MAX, FaultEntry, INTERVENTIONS_MAX, Planned, Scenario};
-use crate::sim::{Delay, Fault, FaultKind, Force, Intervention, Network, Pace, Plan, Stream, storm};
+use crate::scenario::{EVERY_LEAST, FAULTS_MAX, INTERVENTIONS_MAX, Scenario};
+use crate::sim::{Delay, FaultSpec, FaultType, Force, Intervention, Network, Pace, Plan, Stream, storm};
 
 /// The longest run of a schedule, in µs, except for those of `failovers`.
 pub(super) const LENGTH_MAX: u64 = 3_000_000;
@@ -90,37 +90,37 @@ impl Draft {
     }
 
     /// Adds a fault, with its window rounded for easier reading.
-    pub(super) fn fault(&mut self, kind: FaultKind, from: u64, until: u64) {
+    pub(super) fn fault(&mut self, kind: FaultType, from: u64, until: u64) {
         self.window(kind, self.round(from), self.round(until));
     }
 
     /// Adds a fault within the run, if the schedule [admits](Self::admitted) it.
-    pub(super) fn window(&mut self, kind: FaultKind, from: u64, until: u64) {
+    pub(super) fn window(&mut self, kind: FaultType, from: u64, until: u64) {
         if self.scenario.faults.len() < FAULTS_MAX
             && let Some(fault) = self.admitted(kind, from, until)
         {
-            self.scenario.faults.push(Planned { fault, enabled: true });
+            self.scenario.push_fault(fault);
         }
     }
 
     /// The fault as the schedule can have it, if at all. A window that would reach the end of the run is left open.
-    fn admitted(&self, kind: FaultKind, from: u64, until: u64) -> Option<Fault> {
+    fn admitted(&self, kind: FaultType, from: u64, until: u64) -> Option<FaultSpec> {
         if from >= self.length() || until <= from {
             return None;
         }
         let until = (until < self.length()).then_some(Time(until));
-        let fault = Fault { kind, from: Time(from), until };
+        let fault = FaultSpec::new(kind, Time(from), until);
         if self.is_granted(&fault) {
             return Some(fault);
         }
         // A fault without an end may keep the assumptions where one with an end does not.
-        Some(Fault { until: None, ..fault }).filter(|fault| self.is_granted(fault))
+        Some(fault.with_end(None)).filter(|fault| self.is_granted(fault))
     }
 
     /// Whether a fault keeps all assumptions of the schedule.
-    fn is_granted(&self, fault: &Fault) -> bool {
+    fn is_granted(&self, fault: &FaultSpec) -> bool {
         self.granted.is_empty() || {
-            let plan = Plan { faults: vec![fault.clone()], ..Plan::calm(self.rule.clone(), 0) };
+            let plan = Plan { faults: vec![fault.to_released()], ..Plan::calm(self.rule.clone(), 0) };
             self.granted.iter().all(|one| one.broken_by(&plan, &self.scenario.settings).is_none())
         }
     }
@@ -128,11 +128,11 @@ impl Draft {
     /// Sets the assumptions of the schedule, and removes everything that violates them.
     pub(super) fn grant(&mut self, granted: &'static [Assumption]) {
         self.granted = granted;
-        let admitted = |FaultEntry { fault, manner, .. }| {
+        let admitted = |fault: FaultSpec| {
             let until = self.round(fault.until.map_or(u64::MAX, |until| until.0));
-            Some(FaultEntry::new(self.admitted(fault.kind, self.round(fault.from.0), until)?, manner))
+            self.admitted(fault.kind, self.round(fault.from.0), until)
         };
-        let faults = self.scenario.fault_entries().into_iter().filter_map(admitted).collect();
+        let faults = self.scenario.fault_specs().into_iter().filter_map(admitted).collect();
         self.scenario.set_faults(faults);
         let hands = std::mem::take(&mut self.scenario.interventions);
         hands.into_iter().for_each(|hand| self.hand(hand));
@@ -245,7 +245,7 @@ impl Draft {
         let Self { scenario, chance, unit, .. } = self;
         scenario.edit_faults(|faults| {
             faults.retain(|_| chance.below(2) == 0);
-            for FaultEntry { fault, .. } in faults {
+            for fault in faults {
                 if chance.below(2) == 0 {
                     continue;
                 }
@@ -319,7 +319,11 @@ impl Draft {
         let count = 1 + self.chance.below(10) as usize;
         let until = self.length();
         for fault in storm(self.chance.bits(), self.nodes(), count, Time(0), Time(until)) {
-            self.fault(fault.kind, fault.from.0, fault.until.map_or(until, |until| until.0));
+            self.fault(
+                FaultType::from(&fault.kind),
+                fault.from.0,
+                fault.until.map_or(until, |until| until.0),
+            );
         }
         for _ in 0..self.chance.below(6) {
             let (node, at) = (self.any_node(), self.chance.below(until));
@@ -331,9 +335,9 @@ impl Draft {
         let mut scenario = self.scenario;
         let end = Time(scenario.duration.0);
         scenario.edit_faults(|faults| {
-            faults.retain(|entry| entry.enabled && entry.fault.from < end);
+            faults.retain(|entry| entry.enabled && entry.from < end);
             for entry in faults {
-                entry.fault.until = entry.fault.until.filter(|until| *until < end);
+                entry.until = entry.until.filter(|until| *until < end);
             }
         });
         scenario.fit_topology();

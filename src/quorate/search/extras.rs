@@ -6,8 +6,8 @@
 use crate::check::linear::Model;
 use crate::model::{Key, NodeId, NodeSet, Op, Span, Time, Value};
 use crate::quorum::{Rule, apart};
-use crate::scenario::{INTERVENTIONS_MAX, Planned, Scenario};
-use crate::sim::{Change, Delay, Fault, FaultKind, Force, Intervention, Network, Stream, Way};
+use crate::scenario::{INTERVENTIONS_MAX, Scenario};
+use crate::sim::{Change, Delay, FaultSpec, FaultType, Force, Intervention, Network, Stream, Way};
 
 pub(super) fn add(scenario: &mut Scenario, seed: u64, changes: bool) {
     let chance = &mut Stream::of(seed, Force::Search, 3, 0);
@@ -158,6 +158,6 @@ fn still(scenario: &mut Scenario, chance: &mut Stream, unit: u64, units: u64) ->
 }
 
 fn alone(scenario: &mut Scenario, group: NodeSet, from: Time, until: Time) {
-    let kind = FaultKind::Partition { groups: vec![group] };
-    scenario.faults.push(Planned { fault: Fault { kind, from, until: Some(until) }, enabled: true });
+    let kind = FaultType::Partition { groups: vec![group] };
+    scenario.push_fault(FaultSpec::new(kind, from, Some(until)));
 }

@@ -7,9 +7,9 @@
 
 use super::aims::{self, Moment};
 use super::draft::{Draft, LENGTH_MAX};
-use crate::model::{FOLLOW, Manner, NodeId, NodeSet, PROMOTE, PropertyKind, Span, SpanRange};
+use crate::model::{FOLLOW, NodeId, NodeSet, PROMOTE, PropertyKind, Span, SpanRange};
 use crate::scenario::{DURATION_MAX, Scenario};
-use crate::sim::{Delay, FaultKind, Intervention, Pace};
+use crate::sim::{Delay, FaultType, Intervention, Pace, Shutdown};
 
 /// The number of schedules before the first with a promotion by hand, unless the system or the scenario needs one.
 const UNFORCED: u64 = 640;
@@ -107,7 +107,7 @@ impl Play<'_> {
         draft.scenario.duration = DURATION_MAX;
         draft.thin_out();
         let (faults, hands) =
-            (draft.scenario.fault_entries(), std::mem::take(&mut draft.scenario.interventions));
+            (draft.scenario.fault_specs(), std::mem::take(&mut draft.scenario.interventions));
         draft.scenario.set_faults(Vec::new());
         draft.reseed();
         draft.vary_links();
@@ -126,7 +126,7 @@ impl Play<'_> {
         }
         let commands = [PROMOTE, FOLLOW].map(|name| draft.scenario.spec().timer(name));
         for entry in faults {
-            if is_forced || !matches!(entry.fault.kind, FaultKind::Crash { amnesia: true, .. }) {
+            if is_forced || !matches!(entry.kind, FaultType::Crash { amnesia: true, .. }) {
                 self.attempt(|draft| draft.scenario.edit_faults(|faults| faults.push(entry)));
             }
         }
@@ -142,7 +142,7 @@ impl Play<'_> {
 
     /// Adds something, unless it breaks a condition that the schedule keeps.
     fn attempt(&mut self, add: impl FnOnce(&mut Draft)) {
-        let (faults, hands) = (self.draft.scenario.fault_entries(), self.draft.scenario.interventions.len());
+        let (faults, hands) = (self.draft.scenario.fault_specs(), self.draft.scenario.interventions.len());
         add(&mut self.draft);
         let scenario = &mut self.draft.scenario;
         let plan = scenario.plan();
@@ -210,39 +210,32 @@ impl Play<'_> {
         };
         let (alone, group) = (NodeSet::only(node), self.with_others(node));
         let rest = self.draft.everyone().minus(group);
-        let crash = |node| FaultKind::Crash { node, amnesia: false };
-        let manners = [Manner::Plain, Manner::Plain, Manner::Clean, Manner::PowerCut, Manner::PowerCut];
-        let manner = self.draft.pick(&manners).unwrap_or(Manner::Plain);
-        let (kinds, manner) = match self.draft.chance.below(12) {
-            0..4 => (vec![crash(node)], manner),
-            4 => (group.iter().take(BLOWS_MAX as usize).map(crash).collect(), manner),
+
+        let shutdowns =
+            [Shutdown::Killed, Shutdown::Killed, Shutdown::Clean, Shutdown::PowerLoss, Shutdown::PowerLoss];
+        let shutdown = self.draft.pick(&shutdowns).unwrap_or(Shutdown::Killed);
+        let crash = |node| FaultType::Crash { node, amnesia: false, shutdown };
+        let kinds = match self.draft.chance.below(12) {
+            0..4 => vec![crash(node)],
+            4 => group.iter().take(BLOWS_MAX as usize).map(crash).collect(),
             5 if self.draft.scenario.entry.has_agent && !self.draft.one_in(3) => {
-                (vec![FaultKind::Pause { node }], Manner::Agent)
+                vec![FaultType::AgentPause { node }]
             }
-            5 => (vec![FaultKind::Pause { node }], Manner::Plain),
-            6 | 7 if !rest.is_empty() => (vec![FaultKind::Partition { groups: vec![group] }], Manner::Plain),
+            5 => vec![FaultType::Pause { node }],
+            6 | 7 if !rest.is_empty() => vec![FaultType::Partition { groups: vec![group] }],
             8 | 9 if !rest.is_empty() => {
                 let (from, to) = if self.draft.one_in(2) { (alone, rest) } else { (rest, alone) };
-                (vec![FaultKind::Cut { from, to }], Manner::Plain)
+                vec![FaultType::Cut { from, to }]
             }
             10 if !rest.is_empty() => {
                 let (from, to) = if self.draft.one_in(2) { (alone, rest) } else { (rest, alone) };
                 let extra = self.periods(1, 12).min(crate::sim::DELAY_MAX.0);
-                (
-                    vec![FaultKind::Slow { from, to, extra: Delay::Constant(self.draft.round(extra)) }],
-                    Manner::Plain,
-                )
+                vec![FaultType::Slow { from, to, extra: Delay::Constant(self.draft.round(extra)) }]
             }
-            _ => (vec![FaultKind::Partition { groups: vec![alone] }], Manner::Plain),
+            _ => vec![FaultType::Partition { groups: vec![alone] }],
         };
         for kind in kinds {
-            self.attempt(|draft| {
-                let place = draft.scenario.faults.len();
-                draft.fault(kind, from, until.unwrap_or(u64::MAX));
-                draft
-                    .scenario
-                    .edit_faults(|faults| faults[place..].iter_mut().for_each(|new| new.manner = manner));
-            });
+            self.attempt(|draft| draft.fault(kind, from, until.unwrap_or(u64::MAX)));
         }
         until
     }

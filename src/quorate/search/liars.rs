@@ -8,7 +8,7 @@ use super::draft::{Draft, LENGTH_MAX};
 use super::sight::{Sent, Sight};
 use crate::model::{Forgery, Key, Lie, NodeId, NodeSet, Op, Span};
 use crate::scenario::LIES_MAX;
-use crate::sim::{ClientPlan, FaultKind};
+use crate::sim::{ClientPlan, FaultType};
 
 /// The number of these schedules for each one whose sides follow from the weights.
 const SPLIT_EVERY: u64 = 16;
@@ -52,7 +52,7 @@ pub(super) fn play(draft: &mut Draft, number: u64) {
     if draft.one_in(8) && !liars.is_empty() {
         // The liars fall silent for good, and the others must go on without them.
         let (groups, from) = (vec![draft.rule.liars()], draft.quarters(0, 160));
-        draft.fault(FaultKind::Partition { groups }, from, u64::MAX);
+        draft.fault(FaultType::Partition { groups }, from, u64::MAX);
     }
 }
 
@@ -80,7 +80,7 @@ fn split(draft: &mut Draft, [mut one, mut other]: [NodeSet; 2], is_varied: bool)
         one.insert(node);
         other.insert(twin);
     }
-    draft.fault(FaultKind::Partition { groups: vec![one, other] }, 0, u64::MAX);
+    draft.fault(FaultType::Partition { groups: vec![one, other] }, 0, u64::MAX);
 }
 
 /// Draws new sides for each of a few rounds, which begin when a message is sent.
@@ -94,11 +94,11 @@ fn rounds(draft: &mut Draft) {
         let (side, everyone) = (any_side(draft), draft.everyone());
         let (rest, alone) = (everyone.minus(side), NodeSet::only(draft.any_node()));
         let kind = match draft.chance.below(8) {
-            0 => FaultKind::Cut { from: everyone, to: side },
-            1 => FaultKind::Cut { from: side, to: rest },
-            2 => FaultKind::Cut { from: everyone, to: everyone.minus(alone) },
-            3 => FaultKind::Partition { groups: vec![alone] },
-            _ => FaultKind::Partition { groups: vec![side] },
+            0 => FaultType::Cut { from: everyone, to: side },
+            1 => FaultType::Cut { from: side, to: rest },
+            2 => FaultType::Cut { from: everyone, to: everyone.minus(alone) },
+            3 => FaultType::Partition { groups: vec![alone] },
+            _ => FaultType::Partition { groups: vec![side] },
         };
         if !side.is_empty() && !rest.is_empty() {
             draft.fault(kind, now, end);

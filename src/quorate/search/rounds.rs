@@ -7,7 +7,7 @@
 use super::draft::Draft;
 use crate::model::{NodeId, NodeSet};
 use crate::quorum::Phase;
-use crate::sim::{Delay, FaultKind};
+use crate::sim::{Delay, FaultType};
 
 /// The most rounds of a schedule.
 const ROUNDS_MAX: u64 = 60;
@@ -71,7 +71,7 @@ pub(super) fn play(draft: &mut Draft) {
                 1 => end,
                 _ => end + draft.quarters(tempo.0, 6 * tempo.1),
             };
-            draft.fault(FaultKind::Crash { node, amnesia: false }, now, back);
+            draft.fault(FaultType::crash(node), now, back);
         }
         actor = if draft.one_in(8) { draft.any_node() } else { draft.pick(&actors).unwrap_or(actor) };
         let mut group = draft.pick(&groups).unwrap_or(everyone);
@@ -99,14 +99,14 @@ fn weather(draft: &mut Draft, actor: NodeId, group: NodeSet, from: u64, until: u
         return;
     }
     match draft.chance.below(12) {
-        0..7 => draft.fault(FaultKind::Partition { groups: vec![group] }, from, until),
-        7 => draft.fault(FaultKind::Cut { from: alone, to: others }, from, until),
-        8 => draft.fault(FaultKind::Cut { from: others, to: alone }, from, until),
+        0..7 => draft.fault(FaultType::Partition { groups: vec![group] }, from, until),
+        7 => draft.fault(FaultType::Cut { from: alone, to: others }, from, until),
+        8 => draft.fault(FaultType::Cut { from: others, to: alone }, from, until),
         9 => {
             let extra = Delay::Constant(draft.quarters(4, 40));
-            draft.fault(FaultKind::Slow { from: alone, to: others, extra }, from, until);
+            draft.fault(FaultType::Slow { from: alone, to: others, extra }, from, until);
         }
-        10 => draft.fault(FaultKind::Pause { node: actor }, from, until),
+        10 => draft.fault(FaultType::Pause { node: actor }, from, until),
         _ => {}
     }
 }

@@ -94,9 +94,9 @@ pub(crate) fn end_at(scenario: &mut Scenario, at: Time) {
     let end = Span((at.0 / 10_000 + 2) * 10_000);
     scenario.duration = scenario.duration.min(end.max(DURATION_LEAST));
     scenario.edit_faults(|faults| {
-        faults.retain(|entry| entry.enabled && entry.fault.from <= at);
+        faults.retain(|entry| entry.enabled && entry.from <= at);
         for entry in faults {
-            entry.fault.until = entry.fault.until.filter(|until| *until <= at);
+            entry.until = entry.until.filter(|until| *until <= at);
         }
     });
     scenario.changes.retain(|change| change.at <= at);

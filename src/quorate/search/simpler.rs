@@ -2,9 +2,9 @@
 
 use super::change;
 use super::shrink::calls;
-use crate::model::{Manner, Time};
+use crate::model::Time;
 use crate::scenario::Scenario;
-use crate::sim::{ClientPlan, Clock, Cluster, Delay, Pace};
+use crate::sim::{ClientPlan, Clock, Cluster, Delay, Pace, Shutdown};
 
 /// The steps, in their order. The first ones remove most. All are repeated until none succeeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -198,10 +198,10 @@ fn without(best: &Scenario, gone: &[usize]) -> Scenario {
 
 /// The scenario in which one fault is plain. A clean stop stays where it can only be the user's.
 fn plainer(best: &Scenario, place: usize) -> Option<Scenario> {
-    let manner = best.manner(&best.faults.get(place)?.fault);
+    let shutdown = best.fault_spec(place)?.kind.shutdown();
     let mut scenario = best.clone();
-    if manner != Manner::Clean || best.entry.failover.is_some() {
-        scenario.edit_faults(|faults| faults[place].manner = Manner::Plain);
+    if shutdown != Some(Shutdown::Clean) || best.entry.failover.is_some() {
+        scenario.edit_faults(|faults| faults[place].kind.simplify());
     }
     Some(scenario)
 }

@@ -5,9 +5,11 @@
 
 use crate::catalogue;
 use crate::explore::{Bounds, Choice, Explorer, Limits};
-use crate::model::{Lang, Manner, NodeId, PropertyWord, Span, Time, said};
-use crate::scenario::{Claim, FaultEntry, INTERVENTIONS_MAX, Scenario, TEXT_MAX, What, Words, words};
-use crate::sim::{DELAY_MAX, Delay, Fault, FaultKind, Intervention, MessageName, Network, Progress, Which};
+use crate::model::{Lang, NodeId, PropertyWord, Span, Time, said};
+use crate::scenario::{Claim, INTERVENTIONS_MAX, Scenario, TEXT_MAX, What, Words, words};
+use crate::sim::{
+    DELAY_MAX, Delay, FaultSpec, FaultType, Intervention, MessageName, Network, Progress, Which,
+};
 use std::collections::BTreeMap;
 
 /// The time between two steps.
@@ -180,7 +182,7 @@ impl Fate {
 fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenario, Odd> {
     let mut fates: BTreeMap<MessageName, Fate> = BTreeMap::new();
     let mut hands = Vec::new();
-    let mut faults: Vec<FaultEntry> = Vec::new();
+    let mut faults: Vec<FaultSpec> = Vec::new();
     let mut at = Time(0);
     for choice in choices {
         at = at + STEP;
@@ -193,13 +195,13 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
                 hands.push(Intervention::Propose { node, op, at: Time(at.0 - ASKS.0) });
             }
             Choice::Crash { node } => {
-                let kind = FaultKind::Crash { node, amnesia: false };
-                faults.push(FaultEntry::new(Fault { kind, from: at, until: None }, Manner::Plain));
+                let kind = FaultType::crash(node);
+                faults.push(FaultSpec::new(kind, at, None));
             }
             Choice::Restart { node } => {
-                let down = faults.iter_mut().rev().find(|planned| is_crash_of(&planned.fault.kind, node));
+                let down = faults.iter_mut().rev().find(|planned| is_crash_of(&planned.kind, node));
                 if let Some(planned) = down {
-                    planned.fault.until = Some(at);
+                    planned.until = Some(at);
                 }
             }
         }
@@ -236,8 +238,8 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
     Ok(run)
 }
 
-fn is_crash_of(kind: &FaultKind, node: NodeId) -> bool {
-    matches!(kind, FaultKind::Crash { node: down, .. } if *down == node)
+fn is_crash_of(kind: &FaultType, node: NodeId) -> bool {
+    matches!(kind, FaultType::Crash { node: down, .. } if *down == node)
 }
 
 #[cfg(test)]

@@ -13,7 +13,7 @@
 use super::draft::Draft;
 use super::sight::{Deed, Sent, Sight};
 use crate::model::{NodeId, Span, Time};
-use crate::sim::{FaultKind, Force, Intervention, Stream};
+use crate::sim::{FaultType, Force, Intervention, Stream};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The time for which a stopped node is down, in quarters of a time unit; `None`: to the end of the run.
@@ -198,7 +198,7 @@ fn arrive(draft: &mut Draft, sent: &Sent, at: Time, twice: bool) {
 /// Stops a node for this many quarters of a time unit; `None`: to the end of the run.
 fn stop(draft: &mut Draft, node: NodeId, from: Time, away: Option<u64>) {
     let until = away.map_or(u64::MAX, |quarters| from.0 + (draft.unit * quarters / 4).max(1));
-    draft.window(FaultKind::Crash { node, amnesia: false }, from.0, until);
+    draft.window(FaultType::crash(node), from.0, until);
 }
 
 /// Permutes the numbers below `count` so that neighbours end up far apart.

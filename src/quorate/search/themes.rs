@@ -12,7 +12,7 @@ use super::draft::Draft;
 use super::rounds;
 use super::sight::{Deed, Habits, Sent, Sight, Turn};
 use crate::model::{Key, NodeId, NodeSet, Op, Span, Time};
-use crate::sim::{Delay, FaultKind, Intervention, MessageName, Stream};
+use crate::sim::{Delay, FaultType, Intervention, MessageName, Stream};
 use std::collections::BTreeMap;
 
 /// The number of runs with one change that are examined for each theme.
@@ -201,7 +201,7 @@ fn twist(draft: &mut Draft, sight: &Sight, near: Option<Turn>, when: u64) {
         10 => {
             let (alone, extra) = (NodeSet::only(node), Delay::Constant(draft.quarters(8, 80)));
             let until = when + draft.quarters(4, 24);
-            draft.fault(FaultKind::Slow { from: draft.everyone(), to: alone, extra }, when, until);
+            draft.fault(FaultType::Slow { from: draft.everyone(), to: alone, extra }, when, until);
         }
         _ => {
             let op = draft.operation(Key(0), sight);
@@ -213,7 +213,7 @@ fn twist(draft: &mut Draft, sight: &Sight, near: Option<Turn>, when: u64) {
 /// Stops a node for a while. In half of the cases its messages in flight are lost, as if it had crashed
 /// between writing to disk and sending.
 fn crash(draft: &mut Draft, sight: &Sight, node: NodeId, (from, until): (u64, u64)) {
-    draft.fault(FaultKind::Crash { node, amnesia: false }, from, until);
+    draft.fault(FaultType::crash(node), from, until);
     if draft.one_in(2) {
         let is_lost = |sent: &&Sent| {
             sent.message.from == node && (sent.at.0..sent.arrives.0).contains(&draft.round(from))
@@ -315,8 +315,8 @@ fn narrow(draft: &mut Draft, sight: &Sight) -> Option<Tight> {
     let (alone, rest) = (NodeSet::only(leader), draft.everyone().minus(few));
     let lasts = draft.quarters(80, 320);
     let (until, before) = (at.0 + lasts, draft.scenario.faults.len());
-    draft.fault(FaultKind::Cut { from: alone, to: rest }, at.0, until);
-    draft.fault(FaultKind::Cut { from: rest, to: alone }, at.0, until);
+    draft.fault(FaultType::Cut { from: alone, to: rest }, at.0, until);
+    draft.fault(FaultType::Cut { from: rest, to: alone }, at.0, until);
     let tight = Tight { from: Time(at.0 + lasts / 2), until: Time(until), few };
     (draft.scenario.faults.len() > before).then_some(tight)
 }
@@ -334,10 +334,10 @@ fn depose(draft: &mut Draft, sight: &Sight, here: Turn) {
     }
     let until = from + draft.quarters(60, 160);
     if draft.one_in(2) {
-        draft.fault(FaultKind::Partition { groups: vec![alone] }, from, until);
+        draft.fault(FaultType::Partition { groups: vec![alone] }, from, until);
     } else {
         let extra = Delay::Constant(draft.quarters(16, 80));
-        draft.fault(FaultKind::Slow { from: everyone, to: alone, extra }, from, until);
+        draft.fault(FaultType::Slow { from: everyone, to: alone, extra }, from, until);
     }
     let mut now = at.0 + draft.quarters(1, 8);
     for _ in 0..[1, 1, 2, 3][draft.chance.below(4) as usize] {

@@ -9,7 +9,7 @@ use super::aims;
 use super::draft::Draft;
 use super::rounds::{edge, quorum};
 use crate::model::{NodeId, NodeSet, Span};
-use crate::sim::FaultKind;
+use crate::sim::FaultType;
 
 /// The most turns of a schedule.
 const TURNS_MAX: u64 = 40;
@@ -133,7 +133,7 @@ impl Stage {
             let back = now + draft.quarters(1, 6);
             let voters: Vec<NodeId> = group.iter().collect();
             let node = draft.pick(&voters).unwrap_or(actor);
-            draft.fault(FaultKind::Crash { node, amnesia: false }, now, back);
+            draft.fault(FaultType::crash(node), now, back);
         }
         for _ in 0..draft.chance.below(4) {
             let units = [1, 2, 4, 6][draft.chance.below(4) as usize];
@@ -149,7 +149,7 @@ impl Stage {
         }
         if draft.chance.below(10) < self.crashes {
             let back = now + draft.quarters(1, 40);
-            draft.fault(FaultKind::Crash { node: actor, amnesia: false }, now, back);
+            draft.fault(FaultType::crash(actor), now, back);
         }
         now
     }
@@ -158,6 +158,6 @@ impl Stage {
 /// Connects only the nodes of a group with each other for a while.
 fn hear(draft: &mut Draft, everyone: NodeSet, group: NodeSet, from: u64, until: u64) {
     if group != everyone {
-        draft.fault(FaultKind::Partition { groups: vec![group] }, from, until);
+        draft.fault(FaultType::Partition { groups: vec![group] }, from, until);
     }
 }

@@ -4,7 +4,7 @@
 use super::{Edit, Session, fork};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::Refusal;
-use crate::sim::{Fault, FaultKind};
+use crate::sim::{FaultSpec, FaultType};
 use std::rc::Rc;
 
 impl Session {
@@ -36,6 +36,7 @@ impl Session {
     /// The edits that let messages between two sets of nodes arrive in time from now on. Other links stay as they are.
     /// If the sets are all nodes, and the first is a side of a partition, it joins the largest other side.
     #[must_use]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no other fault affects particular links")]
     pub fn mending(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
         let all = NodeSet::full(self.scenario.instances());
         let others = |links: (NodeSet, NodeSet)| {
@@ -43,24 +44,21 @@ impl Session {
             (left != [links]).then(|| left.into_iter())
         };
         self.ending(|kind| match kind {
-            FaultKind::Partition { groups } => {
+            FaultType::Partition { groups } => {
                 let mut sides: Vec<NodeSet> = crate::view::sides(groups, all.len()).collect();
                 sides.remove(sides.iter().position(|side| *side == one && one.or(other) == all)?);
                 let largest = sides.iter().copied().max_by_key(|side| side.len());
                 sides.retain(|side| Some(*side) != largest);
-                Some(Vec::from_iter((!sides.is_empty()).then_some(FaultKind::Partition { groups: sides })))
+                Some(Vec::from_iter((!sides.is_empty()).then_some(FaultType::Partition { groups: sides })))
             }
-            FaultKind::Cut { from, to } => {
-                Some(others((*from, *to))?.map(|(from, to)| FaultKind::Cut { from, to }).collect())
+            FaultType::Cut { from, to } => {
+                Some(others((*from, *to))?.map(|(from, to)| FaultType::Cut { from, to }).collect())
             }
-            FaultKind::Slow { from, to, extra } => {
-                let slow = |(from, to)| FaultKind::Slow { from, to, extra: extra.clone() };
+            FaultType::Slow { from, to, extra } => {
+                let slow = |(from, to)| FaultType::Slow { from, to, extra: extra.clone() };
                 Some(others((*from, *to))?.map(slow).collect())
             }
-            FaultKind::Crash { .. }
-            | FaultKind::Pause { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => None,
+            _ => None,
         })
     }
 
@@ -68,7 +66,7 @@ impl Session {
     #[must_use]
     pub fn healing(&self) -> Vec<Edit> {
         let partitions = self.splitting(NodeSet::EMPTY);
-        let cuts = || self.ending(|kind| matches!(kind, FaultKind::Cut { .. }).then(Vec::new));
+        let cuts = || self.ending(|kind| matches!(kind, FaultType::Cut { .. }).then(Vec::new));
         if partitions.is_empty() { cuts() } else { partitions }
     }
 
@@ -76,37 +74,39 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn repairing_network(&self) -> Vec<Edit> {
-        self.ending(|kind| {
-            (!matches!(kind, FaultKind::Crash { .. } | FaultKind::Pause { .. } | FaultKind::Jump { .. }))
-                .then(Vec::new)
-        })
+        self.ending(|kind| kind.affects_network().then(Vec::new))
     }
 
     /// The edits that split these nodes from the others from now on, in place of any present partition.
     #[must_use]
     pub fn splitting(&self, side: NodeSet) -> Vec<Edit> {
-        let mut edits = self.ending(|kind| matches!(kind, FaultKind::Partition { .. }).then(Vec::new));
+        let mut edits = self.ending(|kind| matches!(kind, FaultType::Partition { .. }).then(Vec::new));
         let others = NodeSet::full(self.scenario.instances()).minus(side);
         if !side.is_empty() && !others.is_empty() {
             let smaller = if side.len() <= others.len() { side } else { others };
-            edits.push(Edit::Break(FaultKind::Partition { groups: vec![smaller] }, Edit::FOR_GOOD));
+            edits.push(Edit::Break(
+                FaultType::Partition { groups: vec![smaller] }.to_released(),
+                Edit::FOR_GOOD,
+            ));
         }
         edits
     }
 
     /// The edits that end some of the present faults: those for which `left` gives the faults that go on in their place.
     /// A fault that has only just begun is removed. The last fault comes first, so that indices hold.
-    fn ending(&self, left: impl Fn(&FaultKind) -> Option<Vec<FaultKind>>) -> Vec<Edit> {
+    fn ending(&self, left: impl Fn(&FaultType) -> Option<Vec<FaultType>>) -> Vec<Edit> {
         let (at, mut edits) = (self.frame().at, Vec::new());
-        for (place, planned) in fork::faults(&self.scenario, self.focus).iter().enumerate().rev() {
-            let Fault { ref kind, from, until } = planned.fault;
-            let is_present = planned.enabled && from <= at && until.is_none_or(|until| at < until);
+        for (place, fault) in fork::faults(&self.scenario, self.focus).iter().enumerate().rev() {
+            let FaultSpec { ref kind, from, until, .. } = *fault;
+            let is_present = fault.enabled && fault.lasts_at(at);
             let Some(left) = left(kind).filter(|_| is_present) else { continue };
             edits.push(match from < at {
-                true => Edit::SetFault(place, Fault { until: Some(at), ..planned.fault.clone() }),
+                true => Edit::SetFault(place, fault.with_end(Some(at)).to_released()),
                 false => Edit::RemoveFault(place),
             });
-            edits.extend(left.into_iter().map(|kind| Edit::AddFault(Fault { kind, from: at, until })));
+            edits.extend(
+                left.into_iter().map(|kind| Edit::AddFault(FaultSpec::new(kind, at, until).to_released())),
+            );
         }
         edits
     }

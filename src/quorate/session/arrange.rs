@@ -3,11 +3,9 @@
 use super::changes::Scope;
 use super::nodes::{drop_twins, keep_instances};
 use super::{Edit, Session, Side};
-use crate::model::{
-    Lang, Latency, Lie, Manner, NodeId, NodeSet, PRIORITY_USUAL, Site, Span, SpanRange, said,
-};
+use crate::model::{Lang, Latency, Lie, NodeId, NodeSet, PRIORITY_USUAL, Site, Span, SpanRange, said};
 use crate::scenario::{LIES_MAX, PRIORITY_MAX, Refusal, Scenario, Words};
-use crate::sim::{DELAY_MAX, FaultKind};
+use crate::sim::{DELAY_MAX, FaultType};
 use crate::survive::{Cluster, best_moment};
 
 /// A change of a scenario's sites, duties or liars. Sites are given by their names.
@@ -66,13 +64,8 @@ impl Session {
         Ok(())
     }
 
-    pub(super) fn add_fault(&mut self, node: NodeId, manner: Manner) {
-        let kind = if manner == Manner::Agent {
-            FaultKind::Pause { node }
-        } else {
-            FaultKind::Crash { node, amnesia: false }
-        };
-        let (edit, focus) = (Edit::Break(kind, Edit::FOR_GOOD), self.focus);
+    pub(super) fn add_fault(&mut self, kind: &FaultType) {
+        let (edit, focus) = (Edit::Break(kind.to_released(), Edit::FOR_GOOD), self.focus);
         let is_added = self.edit_by(Scope::Now, None, |before, now| {
             let mut after = edit.made(before, focus, now)?;
             let is_forks =
@@ -80,7 +73,7 @@ impl Session {
             if is_forks {
                 after = after.swapped()?;
             }
-            after.edit_faults(|faults| faults.last_mut().into_iter().for_each(|new| new.manner = manner));
+            after.edit_faults(|faults| faults.last_mut().into_iter().for_each(|new| new.kind = kind.clone()));
             if is_forks { after.swapped() } else { Some(after) }
         });
         if is_added {
@@ -114,7 +107,7 @@ impl Session {
         if (run.entry, &run.names) == (own.entry, &own.names) && !run.names.is_empty() {
             if shown.is_none() {
                 run.text = Words::default();
-                run.set_faults(own.fault_entries());
+                run.set_faults(own.fault_specs());
                 run.duration = own.duration;
                 run.interventions.clear();
             }

@@ -1,6 +1,6 @@
 //! Clamps the values of an edit to the limits that documents have. Values within the limits are unchanged.
 
-use crate::model::{NodeId, NodeSet, Span, SpanRange, Spec, Time};
+use crate::model::{NodeSet, Span, SpanRange, Spec, Time};
 use crate::quorum::Rule;
 use crate::quorum::spec::THRESHOLD_MAX;
 use crate::scenario::{
@@ -8,7 +8,7 @@ use crate::scenario::{
     RETRY_LEAST, SIGMA_MAX, UNTIL_MAX, WINDOW_MAX, Words,
 };
 use crate::sim::{
-    Change, ClientPlan, DELAY_MAX, Delay, Fault, FaultKind, Intervention, MessageName, NTH_MAX, Network,
+    Change, ClientPlan, DELAY_MAX, Delay, FaultSpec, FaultType, Intervention, MessageName, NTH_MAX, Network,
     Pace, Which,
 };
 use std::sync::Arc;
@@ -131,13 +131,11 @@ pub(super) fn client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
 }
 
 /// Restricts a fault to the existing nodes; `None` if nothing of it is left.
-pub(super) fn fault(fault: &Fault, nodes: usize) -> Option<Fault> {
+pub(super) fn fault(fault: &FaultSpec, nodes: usize) -> Option<FaultSpec> {
     let everyone = NodeSet::full(nodes);
-    let there = |node: NodeId| node.index() < nodes;
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
     let kind = match &fault.kind {
-        FaultKind::Crash { node, .. } | FaultKind::Pause { node } if !there(*node) => return None,
-        FaultKind::Crash { .. } | FaultKind::Pause { .. } => fault.kind.clone(),
-        FaultKind::Partition { groups } => {
+        FaultType::Partition { groups } => {
             let mut free = everyone;
             let mut kept = Vec::new();
             for group in groups.iter().map(|group| group.and(everyone)) {
@@ -151,23 +149,26 @@ pub(super) fn fault(fault: &Fault, nodes: usize) -> Option<Fault> {
             if kept.is_empty() {
                 return None;
             }
-            FaultKind::Partition { groups: kept }
+            FaultType::Partition { groups: kept }
         }
-        FaultKind::Cut { from, to } => FaultKind::Cut { from: from.and(everyone), to: to.and(everyone) },
-        FaultKind::Slow { from, to, extra } => {
-            FaultKind::Slow { from: from.and(everyone), to: to.and(everyone), extra: delay(extra) }
+        FaultType::Cut { from, to } => FaultType::Cut { from: from.and(everyone), to: to.and(everyone) },
+        FaultType::Slow { from, to, extra } => {
+            FaultType::Slow { from: from.and(everyone), to: to.and(everyone), extra: delay(extra) }
         }
-        FaultKind::Loss { ppm } => FaultKind::Loss { ppm: share(*ppm) },
-        FaultKind::Jump { nodes, by_ms } => {
+        FaultType::Loss { ppm } => FaultType::Loss { ppm: share(*ppm) },
+        FaultType::Jump { nodes, by_ms } => {
             let most = JUMP_MAX as i32;
-            FaultKind::Jump { nodes: nodes.and(everyone), by_ms: (*by_ms).clamp(-most, most) }
+            FaultType::Jump { nodes: nodes.and(everyone), by_ms: (*by_ms).clamp(-most, most) }
         }
+        kind => kind.with_node(kind.node().filter(|node| node.index() < nodes)?),
     };
     let from = moment(fault.from);
     let until = fault
         .until
         .map(|until| if until > from { until.min(Time(UNTIL_MAX.0)) } else { from + WINDOW_LEAST });
-    Some(Fault { kind, from, until })
+    let mut fitted = fault.with_kind(kind);
+    (fitted.from, fitted.until) = (from, until);
+    Some(fitted)
 }
 
 /// Whether this protocol on `nodes` nodes can send such a message.

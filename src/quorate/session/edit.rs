@@ -10,10 +10,11 @@ use crate::model::{
 };
 use crate::scenario::{
     BEATS_MAX, Beat, CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DURATION_LEAST, DURATION_MAX, FAULTS_MAX,
-    GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, Planned, Quorums, Scenario, TEXT_MAX, TITLE_MAX, Task, Words,
+    GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, Quorums, Scenario, TEXT_MAX, TITLE_MAX, Task, Words,
 };
 use crate::sim::{
-    Change, ClientPlan, Delay, Fault, FaultKind, Flight, Intervention, MessageName, Network, storm,
+    Change, ClientPlan, Delay, Fault, FaultKind, FaultSpec, FaultType, Flight, Intervention, MessageName,
+    Network, storm,
 };
 use std::collections::BTreeSet;
 
@@ -241,12 +242,12 @@ impl Edit {
             Self::Duration(span) => {
                 replace(&mut scenario.duration, (*span).clamp(DURATION_LEAST, DURATION_MAX))
             }
-            Self::AddFault(fault) => add_fault(scenario, fault),
+            Self::AddFault(fault) => add_fault(scenario, &fault.into()),
             Self::Storm => add_storm(scenario, at),
             Self::SetFault(place, fault) => {
-                let fault = bounds::fault(fault, scenario.instances());
-                let is_new = |new: &Fault| scenario.faults.get(*place).is_some_and(|old| old.fault != *new);
-                fault.filter(is_new).map(|fault| scenario.set_fault(*place, fault)).is_some()
+                let Some(old) = scenario.fault_spec(*place) else { return false };
+                let fault = bounds::fault(&old.overwritten_by(fault), scenario.instances());
+                fault.filter(|new| *new != old).map(|fault| scenario.set_fault(*place, fault)).is_some()
             }
             Self::EnableFault(place, on) => {
                 scenario.faults.get_mut(*place).is_some_and(|planned| replace(&mut planned.enabled, *on))
@@ -254,22 +255,22 @@ impl Edit {
             Self::RemoveFault(place) => {
                 let there = *place < scenario.faults.len();
                 if there {
-                    scenario.faults.remove(*place);
+                    scenario.edit_faults(|faults| _ = faults.remove(*place));
                 }
                 there
             }
             Self::Break(kind, long) => {
                 let until = (*long != Self::FOR_GOOD).then(|| at + *long);
-                add_fault(scenario, &Fault { kind: kind.clone(), from: at, until })
+                add_fault(scenario, &FaultSpec::new(kind.into(), at, until))
             }
-            Self::Crash(node) => add_fault(scenario, &window(crash(*node), at)),
+            Self::Crash(node) => add_fault(scenario, &window(FaultType::crash(*node), at)),
             Self::CrashUnsent(node) => {
                 for name in sent_last(flights, *node) {
                     touch(scenario, name, Touch::Drop, at);
                 }
-                add_fault(scenario, &window(crash(*node), at))
+                add_fault(scenario, &window(FaultType::crash(*node), at))
             }
-            Self::Pause(node) => add_fault(scenario, &window(FaultKind::Pause { node: *node }, at)),
+            Self::Pause(node) => add_fault(scenario, &window(FaultType::Pause { node: *node }, at)),
             Self::Recover(node) => recover(scenario, *node, at),
             Self::AddChange(change) => {
                 let room = scenario.changes.len() < CHANGES_MAX;
@@ -337,10 +338,6 @@ impl Edit {
             }
         }
     }
-}
-
-const fn crash(node: NodeId) -> FaultKind {
-    FaultKind::Crash { node, amnesia: false }
 }
 
 /// The latest messages in flight from a node: all those that it sent at the same, last time.
@@ -459,15 +456,15 @@ fn set_setting(scenario: &mut Scenario, id: &str, value: SettingValue) -> bool {
     differs
 }
 
-fn window(kind: FaultKind, from: Time) -> Fault {
-    Fault { kind, from, until: Some(from + Edit::WINDOW) }
+fn window(kind: FaultType, from: Time) -> FaultSpec {
+    FaultSpec::new(kind, from, Some(from + Edit::WINDOW))
 }
 
-fn add_fault(scenario: &mut Scenario, fault: &Fault) -> bool {
+fn add_fault(scenario: &mut Scenario, fault: &FaultSpec) -> bool {
     let Some(fault) = bounds::fault(fault, scenario.instances()) else { return false };
     let room = scenario.faults.len() < FAULTS_MAX;
     if room {
-        scenario.faults.push(Planned { fault, enabled: true });
+        scenario.push_fault(fault);
     }
     room
 }
@@ -482,7 +479,7 @@ fn add_storm(scenario: &mut Scenario, now: Time) -> bool {
     let calm = Time(now.0.max(end.saturating_sub(end / 4)));
     let before = scenario.faults.len();
     for fault in storm(scenario.seed ^ now.0, scenario.instances(), STORM, now, calm) {
-        add_fault(scenario, &fault);
+        add_fault(scenario, &FaultSpec::from(&fault));
     }
     scenario.faults.len() > before
 }
@@ -490,22 +487,16 @@ fn add_storm(scenario: &mut Scenario, now: Time) -> bool {
 /// Ends every window that keeps a node down or paused at `now`, and removes one that would begin at `now`.
 fn recover(scenario: &mut Scenario, node: NodeId, now: Time) -> bool {
     let mut changed = false;
-    scenario.faults.retain_mut(|planned| {
-        let Fault { kind, from, until } = &mut planned.fault;
-        let holds = match kind {
-            FaultKind::Crash { node: held, .. } | FaultKind::Pause { node: held } => *held == node,
-            FaultKind::Partition { .. }
-            | FaultKind::Cut { .. }
-            | FaultKind::Slow { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => false,
-        };
-        if !holds || !planned.enabled || *from > now || until.is_some_and(|until| until <= now) {
-            return true;
-        }
-        changed = true;
-        *until = Some(now);
-        *from < now
+    scenario.edit_faults(|faults| {
+        faults.retain_mut(|fault| {
+            let holds = fault.kind.node() == Some(node) && (fault.kind.stops_node() || fault.kind.is_pause());
+            if !holds || !fault.enabled || !fault.lasts_at(now) {
+                return true;
+            }
+            changed = true;
+            fault.until = Some(now);
+            fault.from < now
+        })
     });
     changed
 }

@@ -49,7 +49,7 @@ pub(super) fn changed(
     }
     // The answer for a row of a cluster's table is not true of another run.
     if let Some(cluster) = before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
-        && (scenario.cluster.is_none() || scenario.fault_entries() != before.fault_entries())
+        && (scenario.cluster.is_none() || scenario.fault_specs() != before.fault_specs())
         && clusters().is_some_and(|late| (late.is_answered_in)(cluster, before))
     {
         scenario.text = Words::default();

@@ -5,12 +5,17 @@
 
 use super::changes::State;
 use super::{Session, Side};
-use crate::scenario::{Planned, Scenario};
+use crate::scenario::Scenario;
+use crate::sim::FaultSpec;
 use std::rc::Rc;
 
 /// The faults of one side.
-pub(super) fn faults(scenario: &Scenario, side: Side) -> &[Planned] {
-    scenario.fork().filter(|_| side == Side::Second).map_or(&scenario.faults, |fork| &fork.faults)
+pub(super) fn faults(scenario: &Scenario, side: Side) -> Vec<FaultSpec> {
+    if side == Side::Second && scenario.fork().is_some() {
+        scenario.fork_fault_specs()
+    } else {
+        scenario.fault_specs()
+    }
 }
 
 /// The side of a fork that an edit has changed; `None` if it has changed both or neither, or there is no fork.

@@ -3,7 +3,7 @@
 use super::{Action, Arrange, Session};
 use crate::model::{Manner, NodeId};
 use crate::scenario::{Deviation, Parameter, Refusal};
-use crate::sim::Intervention;
+use crate::sim::{FaultType, Intervention};
 use crate::survive::Cluster;
 
 /// Something that a person asks of a session. Unlike [`Action`] and [`Edit`](super::Edit), it can gain variants.
@@ -97,8 +97,8 @@ impl Session {
             Intent::Act(action) => self.act(action),
             Intent::Rename(node, name) => self.name_node(node, &name)?,
             Intent::Arrange(change) => self.rearrange(&change)?,
-            Intent::StopCleanly(node) => self.add_fault(node, Manner::Clean),
-            Intent::Fail(node, manner) => self.add_fault(node, manner),
+            Intent::StopCleanly(node) => self.add_fault(&FaultType::from_manner(node, Manner::Clean)),
+            Intent::Fail(node, manner) => self.add_fault(&FaultType::from_manner(node, manner)),
             Intent::SetCluster(_) => self.fixed = Some("cluster"),
             Intent::SetScript(_) => self.fixed = Some("script"),
             Intent::MoveIntervention { place, hand, by, is_step, gesture } => {

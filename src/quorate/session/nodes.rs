@@ -2,7 +2,7 @@
 
 use super::bounds;
 use crate::model::NODES_MAX;
-use crate::scenario::{NODES_MIN, Planned, Scenario, keep_nodes};
+use crate::scenario::{NODES_MIN, Scenario, keep_nodes};
 
 /// Fits all changes to the present number of nodes and phases.
 fn keep_changes(scenario: &mut Scenario) {
@@ -54,10 +54,11 @@ pub(super) fn drop_twins(scenario: &mut Scenario) {
 /// Drops the faults, interventions, targets and claims of nodes that are gone.
 pub(super) fn keep_instances(scenario: &mut Scenario) {
     let (count, spec) = (scenario.instances(), scenario.spec());
-    keep_faults(&mut scenario.faults, count);
+    scenario.edit_faults_of_both_runs(|faults| {
+        *faults = faults.iter().filter_map(|fault| bounds::fault(fault, count)).collect()
+    });
     scenario.interventions.retain(|hand| bounds::hand(hand, count, spec).is_some());
     if let Some(beside) = &mut scenario.beside {
-        beside.fork.iter_mut().for_each(|fork| keep_faults(&mut fork.faults, count));
         let spec = beside.entry.spec;
         beside.interventions.retain(|hand| bounds::hand(hand, count, spec).is_some());
     }
@@ -73,13 +74,6 @@ fn resize(weights: &mut Vec<u8>, nodes: usize) {
     if weights.iter().all(|weight| *weight == 0) {
         weights[0] = 1;
     }
-}
-
-/// Drops faults that only hit removed nodes.
-fn keep_faults(faults: &mut Vec<Planned>, nodes: usize) {
-    let kept = std::mem::take(faults).into_iter();
-    let fitted = |planned: Planned| Some(Planned { fault: bounds::fault(&planned.fault, nodes)?, ..planned });
-    faults.extend(kept.filter_map(fitted));
 }
 
 /// Drops claims that mention removed nodes or clients.

@@ -37,7 +37,7 @@ impl Selection {
         match self {
             Self::Node(node) if node.index() < to.instances() => self,
             Self::Fault(place) => {
-                moved(place, faults(from, side), faults(to, side)).map_or(Self::Nothing, Self::Fault)
+                moved(place, &faults(from, side), &faults(to, side)).map_or(Self::Nothing, Self::Fault)
             }
             Self::Nothing | Self::Node(_) | Self::Message(_) | Self::Violation(_) | Self::Stuck(_) => {
                 Self::Nothing

@@ -8,7 +8,7 @@ use crate::check::Service;
 use crate::explain;
 use crate::model::{Lang, Notice, OutageCause, Time, said};
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Detail, FaultKind, Kind, Record, Sieve};
+use crate::sim::{Cluster, Detail, FaultType, Kind, Record, Sieve};
 use crate::verdict::{Connectivity, Finding, Outage, OutagePhase, Request, RunSummary};
 use crate::view::{self, Caption, Mood, names};
 use std::collections::BTreeSet;
@@ -230,11 +230,11 @@ fn margin(summary: &RunSummary, event: u32, run: &dyn Cluster, lang: Lang) -> Op
     let Detail::Fault { which, opens: true } = run.trace().event(event).first()?.detail() else {
         return None;
     };
-    let fault = &run.plan().faults[which];
+    let fault = &run.faults()[which];
     if summary.outages.iter().any(|outage| outage.covers(fault.from)) {
         return None;
     }
-    if matches!(fault.kind, FaultKind::Slow { .. } | FaultKind::Loss { .. }) {
+    if matches!(fault.kind, FaultType::Slow { .. } | FaultType::Loss { .. }) {
         let mut affected = summary.requests.iter().filter(|one| {
             one.ended().is_none_or(|at| at > fault.from)
                 && fault.until.is_none_or(|until| one.operation.called < until)
@@ -294,11 +294,11 @@ pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn C
         1 => Some(said!(lang, "The acknowledged write {values} is lost.", values)),
         _ => Some(said!(lang, "{count} acknowledged writes are lost: {values}.", count, values)),
     });
-    let (findings, faults) = (&summary.verdict.findings, &run.plan().faults);
+    let (findings, faults) = (&summary.verdict.findings, run.faults());
     let is_unsafe = findings.iter().any(|finding| matches!(finding, Finding::Broken(..)));
     sentences.extend(is_unsafe.then(|| said!(lang, "A safety property has been violated.")));
     if !summary.detects_loss
-        && faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }))
+        && faults.iter().any(|fault| matches!(fault.kind, FaultType::Crash { amnesia: true, .. }))
     {
         sentences.push(said!(
             lang,

@@ -30,7 +30,8 @@ use crate::model::late::{Functions, Late};
 use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Stuck, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
 use crate::sim::{
-    Cluster, Detail, Fault, FaultKind, Frame, Intervention, Kind, MessageName, Moment, Record, Sieve, Trace,
+    Cluster, Detail, FaultSpec, FaultType, Frame, Intervention, Kind, MessageName, Moment, Record, Sieve,
+    Trace,
 };
 use crate::view::{self, Caption};
 use failure::FAILURES;
@@ -420,8 +421,7 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
     let (trace, spec) = (run.trace(), run.spec());
     let mut often: BTreeMap<(u8, u8), u32> = BTreeMap::new();
     let is_start = first == trace.events_until(Time(0));
-    let mut begun: Vec<bool> =
-        run.plan().faults.iter().map(|fault| is_start && fault.from == Time(0)).collect();
+    let mut begun: Vec<bool> = run.faults().iter().map(|fault| is_start && fault.from == Time(0)).collect();
     let mut stops: Vec<Stop> = Vec::new();
     // The rules that are still looked for. A long run repeats the others millions of times.
     let all_wanted = || spec.rules.iter().map(|rule| rule.notice >= least).collect::<Vec<bool>>();
@@ -445,8 +445,8 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
                 continue;
             }
             // What follows a split is news, even if the same kinds of events were told before.
-            let kind = run.plan().faults.get(which).map(|fault| &fault.kind);
-            if opens && splits < TELLINGS && matches!(kind, Some(FaultKind::Partition { .. })) {
+            let kind = run.faults().get(which).map(|fault| &fault.kind);
+            if opens && splits < TELLINGS && matches!(kind, Some(FaultType::Partition { .. })) {
                 splits += 1;
                 often.clear();
                 wanted = all_wanted();
@@ -470,11 +470,12 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
 
 /// Whether a record is the beginning of a fault that never ends.
 fn lasts(run: &dyn Cluster, record: &Record) -> bool {
-    let faults = &run.plan().faults;
+    let faults = run.faults();
     if let Detail::Fault { which, .. } = record.detail() {
         return faults.get(which).is_some_and(|fault| fault.until.is_none());
     }
-    let is_own = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == record.node);
+    let is_own =
+        |fault: &FaultSpec| matches!(fault.kind, FaultType::Crash { node, .. } if node == record.node);
     record.kind == Kind::Crash
         && faults.iter().any(|fault| is_own(fault) && (fault.from, fault.until) == (record.at(), None))
 }
@@ -482,8 +483,8 @@ fn lasts(run: &dyn Cluster, record: &Record) -> bool {
 /// Whether the fault with the index `open` is a partition that severs all links of the cut with the index `which`. The
 /// beginning and the end of that cut then change nothing.
 fn hides(run: &dyn Cluster, open: usize, which: usize) -> bool {
-    let kind = |place: usize| run.plan().faults.get(place).map(|fault| &fault.kind);
-    let (Some(FaultKind::Partition { groups }), Some(FaultKind::Cut { from, to })) =
+    let kind = |place: usize| run.faults().get(place).map(|fault| &fault.kind);
+    let (Some(FaultType::Partition { groups }), Some(FaultType::Cut { from, to })) =
         (kind(open), kind(which))
     else {
         return false;

@@ -1,7 +1,7 @@
 //! Follows the roles and links of a run, and says whether a shard could acknowledge a write at a moment.
 
 use super::Window;
-use crate::model::{Manner, NodeId, NodeSet, OutageCause, Rule, Span, Time, WritePath};
+use crate::model::{NodeId, NodeSet, OutageCause, Rule, Span, Time, WritePath};
 use crate::sim::{Cluster, Detail, Kind, PathChange, Reach, Record, Weather};
 
 /// The loss from which the links can explain that writes keep timing out, in parts per million.
@@ -68,23 +68,21 @@ impl<'a> Connectivity<'a> {
 
     /// The same state without a fault of the plan.
     pub(crate) fn without(mut self, fault: usize) -> Self {
-        self.faults.turn(&self.run.plan().faults, fault as u16, false);
+        self.faults.set_active(self.run.faults(), fault as u16, false);
         self.update_reach();
         self
     }
 
     /// Applies the record of a fault or a change of role.
     pub(super) fn apply(&mut self, record: &Record) {
-        let (plan, node) = (self.run.plan(), &mut self.nodes[record.node.index()]);
+        let node = &mut self.nodes[record.node.index()];
         let detail = record.detail();
         if let Detail::Role { role, epoch, leads } = detail {
             let role = self.run.spec().roles.get(usize::from(role));
             node.leads = leads && role.is_some_and(|role| role.is_office());
             (node.epoch, node.is_candidate) = (epoch, role.is_some_and(|role| role.rank == 1));
-        } else if let Detail::Fault { which, opens } = detail
-            && plan.manner(&plan.faults[which]) != Manner::Agent
-        {
-            self.faults.turn(&plan.faults, which as u16, opens);
+        } else if let Detail::Fault { which, opens } = detail {
+            self.faults.set_active(self.run.faults(), which as u16, opens);
             self.update_reach();
         }
     }

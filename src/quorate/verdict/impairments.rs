@@ -1,7 +1,7 @@
 //! What the faults of a run do to the cluster, and when.
 
-use crate::model::{Manner, NodeId, NodeSet, Time};
-use crate::sim::{Cluster, Fault, FaultKind};
+use crate::model::{NodeId, NodeSet, Time};
+use crate::sim::{Cluster, FaultSpec, FaultType, Shutdown};
 
 /// The state in which a fault keeps nodes or links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,13 +43,13 @@ pub struct Impairment {
 impl Impairment {
     /// Returns what a fault does to a cluster of this many nodes.
     #[must_use]
-    pub fn of(fault: &Fault, manner: Manner, nodes: usize) -> Self {
+    pub fn of(fault: &FaultSpec, nodes: usize) -> Self {
         let kind = match fault.kind {
-            FaultKind::Crash { node, .. } if manner == Manner::PowerCut => ImpairmentKind::Unpowered(node),
-            FaultKind::Crash { node, .. } => ImpairmentKind::Down(node),
-            FaultKind::Pause { node } if manner == Manner::Agent => ImpairmentKind::AgentPaused(node),
-            FaultKind::Pause { node } => ImpairmentKind::Paused(node),
-            FaultKind::Partition { ref groups } => {
+            FaultType::Crash { node, shutdown: Shutdown::PowerLoss, .. } => ImpairmentKind::Unpowered(node),
+            FaultType::Crash { node, .. } => ImpairmentKind::Down(node),
+            FaultType::AgentPause { node } => ImpairmentKind::AgentPaused(node),
+            FaultType::Pause { node } => ImpairmentKind::Paused(node),
+            FaultType::Partition { ref groups } => {
                 let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
                 match (&groups[..], rest.is_empty()) {
                     (&[one, other], true) => {
@@ -61,20 +61,20 @@ impl Impairment {
                     _ => ImpairmentKind::Split(groups.len() + usize::from(!rest.is_empty())),
                 }
             }
-            FaultKind::Cut { from, to } => {
+            FaultType::Cut { from, to } => {
                 ImpairmentKind::Unreachable(from, if from.len() == 1 { to.minus(from) } else { to })
             }
-            FaultKind::Slow { from, .. } => ImpairmentKind::Slow(from),
-            FaultKind::Loss { ppm } => ImpairmentKind::Lossy(ppm),
-            FaultKind::Jump { nodes, .. } => ImpairmentKind::WrongClock(nodes),
+            FaultType::Slow { from, .. } => ImpairmentKind::Slow(from),
+            FaultType::Loss { ppm } => ImpairmentKind::Lossy(ppm),
+            FaultType::Jump { nodes, .. } => ImpairmentKind::WrongClock(nodes),
         };
         Self { kind, from: fault.from, until: fault.until }
     }
 
     /// Those of the faults that begin within a run.
     pub(super) fn all(run: &dyn Cluster) -> Vec<Self> {
-        let faults = run.plan().faults.iter().filter(|fault| fault.from <= run.computed());
-        faults.map(|fault| Self::of(fault, run.plan().manner(fault), run.rule().nodes())).collect()
+        let faults = run.faults().iter().filter(|fault| fault.from <= run.computed());
+        faults.map(|fault| Self::of(fault, run.rule().nodes())).collect()
     }
 
     /// Whether it is in effect at any time from `from` to `until`, both included.

@@ -7,7 +7,7 @@ use super::connectivity::Connectivity;
 use super::{Request, RequestOutcome, Window};
 use crate::check::{Service, shards, writes_end};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{ClientPlan, Cluster, FaultKind, Kind, Operation, Record, Sieve};
+use crate::sim::{ClientPlan, Cluster, FaultType, Kind, Operation, Record, Sieve};
 use std::collections::BTreeSet;
 
 /// The time that start-up may take besides five round trips, if the first leader is appointed and not elected.
@@ -157,7 +157,7 @@ pub(super) fn find(
     let state = |at: Time| Connectivity::within(run, window, needs_leader, at);
     // The first moment of a gap at which something hinders writes, with the cause.
     let hindrance = |(from, until): (Time, Time)| {
-        let starts = run.plan().faults.iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
+        let starts = run.faults().iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
         let hindered = |at| Some((at, state(at).hindrance(&shards)?));
         [from].into_iter().chain(starts).filter_map(hindered).min_by_key(|(at, _)| *at)
     };
@@ -233,8 +233,8 @@ fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster
         return false;
     };
     let mut permanent =
-        run.plan().faults.iter().filter(|fault| fault.until.is_none() && fault.from <= outage.from());
-    permanent.any(|fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == coordinator))
+        run.faults().iter().filter(|fault| fault.until.is_none() && fault.from <= outage.from());
+    permanent.any(|fault| matches!(fault.kind, FaultType::Crash { node, .. } if node == coordinator))
         && writes
             .iter()
             .all(|write| write.ended().is_some_and(|at| at <= outage.from() + run.plan().round_trip()))
@@ -300,12 +300,12 @@ fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<
     let plan = run.plan();
     let is_by_fault = |phase: &&OutagePhase| {
         phase.cause.without_elections() != OutageCause::NoLeader
-            && plan.faults.iter().any(|fault| fault.lasts_at(phase.from.0))
+            && run.faults().iter().any(|fault| fault.lasts_at(phase.from.0))
             || phase.cause == OutageCause::WaitingForReplica(NodeSet::EMPTY)
     };
     let has_candidates = run.spec().roles.iter().any(|role| role.rank == 1);
     let due = Time(START_UP.0 + 5 * plan.round_trip().0);
-    let early = plan.faults.iter().map(|fault| fault.from).filter(|from| *from < due).min();
+    let early = run.faults().iter().map(|fault| fault.from).filter(|from| *from < due).min();
     let delayed = early.filter(|_| !has_candidates && due < outage.until);
     let never_starts = (is_stuck && outage.end_event.is_none()).then_some(Time(0));
     let from =
@@ -405,7 +405,7 @@ fn unexplained(
             && (is_stuck && until == end && inside.iter().any(saw_no_success)
                 || !has_locks && is_persistent(inside))
         {
-            let faults = plan.faults.iter().map(|fault| fault.from).filter(|from| from < at);
+            let faults = run.faults().iter().map(|fault| fault.from).filter(|from| from < at);
             found.push((faults.fold(first.called.max(since), Time::max), until));
         }
         since = since.max(next);

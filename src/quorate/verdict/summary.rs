@@ -7,7 +7,7 @@ use super::{Configuration, Connectivity, Finding, Impairment, Verdict, Window, l
 use crate::check::{Point, Service, Sometimes, shards, writes_end};
 use crate::model::late::{Functions, Late};
 use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Value, Witness};
-use crate::sim::{Cluster, Detail, FaultKind, Kind};
+use crate::sim::{Cluster, Detail, FaultType, Kind};
 use std::sync::Arc;
 
 /// What happened in a run.
@@ -187,9 +187,9 @@ impl RunSummary {
 /// The servers that can continue at the end of a run, and the others; `None` if there is nothing left to write, or if
 /// slow links or a split brain leave no clear side.
 fn survivors(run: &dyn Cluster, has_leader: bool) -> Option<[NodeSet; 2]> {
-    let mut lasting = run.plan().faults.iter().filter(|fault| fault.lasts_at(run.computed())).peekable();
+    let mut lasting = run.faults().iter().filter(|fault| fault.lasts_at(run.computed())).peekable();
     lasting.peek().filter(|_| writes_end(run).is_none())?;
-    let is_slow = lasting.any(|fault| matches!(fault.kind, FaultKind::Slow { .. }));
+    let is_slow = lasting.any(|fault| matches!(fault.kind, FaultType::Slow { .. }));
     Connectivity::at(run, has_leader, run.computed()).sides(&shards(run)).filter(|_| !is_slow)
 }
 

@@ -1,9 +1,9 @@
 //! Says in a sentence what is happening, for the line above the picture and for screen readers.
 
 use super::{TallyRing, names};
-use crate::model::{Arg, Lang, Manner, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
+use crate::model::{Arg, Lang, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
 use crate::quorum::Rule;
-use crate::sim::{Cluster, Detail, Fault, FaultKind, Frame, Kind, Record, Trace};
+use crate::sim::{Cluster, Detail, FaultSpec, FaultType, Frame, Kind, Record, Shutdown, Trace};
 use crate::verdict::RunSummary;
 
 /// The kind of a sentence, which decides how it is shown.
@@ -284,14 +284,13 @@ pub fn speaks(record: &Record) -> bool {
 /// Whether [`of_record`] has a sentence for a record.
 pub(crate) fn has_sentence(record: &Record, run: &dyn Cluster) -> bool {
     let Detail::Fault { which, .. } = record.detail() else { return speaks(record) };
-    run.plan().faults.get(which).is_some_and(|fault| match &fault.kind {
-        // The node's own records report these.
-        FaultKind::Crash { .. } | FaultKind::Pause { .. } => run.plan().manner(fault) == Manner::Agent,
-        // A node always reaches itself.
-        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => {
-            from.or(*to).len() > 1 && !to.is_empty()
+    run.faults().get(which).is_some_and(|fault| {
+        if let FaultType::Cut { from, to } | FaultType::Slow { from, to, .. } = fault.kind {
+            // A node always reaches itself.
+            return from.or(to).len() > 1 && !to.is_empty();
         }
-        FaultKind::Partition { .. } | FaultKind::Loss { .. } | FaultKind::Jump { .. } => true,
+        // The node's own records report a crash or a pause.
+        !fault.kind.stops_node()
     })
 }
 
@@ -362,16 +361,17 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
         Detail::Crash { amnesia: true } => {
             said!(lang, "{me} crashes and loses all data on its disk.", me)
         }
-        Detail::Crash { .. } if run.plan().rule.topology().is_stop(me, record.at()) => {
+        Detail::Crash { .. } if goes_down_by(Shutdown::Clean, record, run) => {
             said!(lang, "{me} shuts down cleanly.", me)
         }
-        Detail::Crash { .. } if run.plan().rule.topology().has_manner(me, record.at(), Manner::PowerCut) => {
+        Detail::Crash { .. } if goes_down_by(Shutdown::PowerLoss, record, run) => {
             said!(lang, "{me} loses power.", me)
         }
         Detail::Crash { .. } => said!(lang, "{me} crashes.", me),
         Detail::Boot
-            if run.plan().faults.iter().any(|fault| {
-                fault.kind == FaultKind::Crash { node: me, amnesia: true } && fault.until == Some(record.at())
+            if run.faults().iter().any(|fault| {
+                matches!(fault.kind, FaultType::Crash { node, amnesia: true, .. } if node == me)
+                    && fault.until == Some(record.at())
             }) =>
         {
             said!(lang, "{me} restarts with an empty disk.", me)
@@ -380,18 +380,15 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
         Detail::Pause => said!(lang, "{me} pauses. Its incoming messages are queued.", me),
         Detail::Resume => said!(lang, "{me} resumes, unaware that it was paused.", me),
         Detail::Fault { which, opens } => {
-            let fault = run.plan().faults.get(which).filter(|_| has_sentence(record, run));
+            let fault = run.faults().get(which).filter(|_| has_sentence(record, run));
             let Some(fault) = fault else { return Caption::default() };
-            let is_partitioning = |other: &Fault| {
-                matches!(other.kind, FaultKind::Partition { .. })
+            let is_partitioning = |other: &FaultSpec| {
+                matches!(other.kind, FaultType::Partition { .. })
                     && other.from < record.at()
                     && other.lasts_at(record.at())
             };
-            match (&fault.kind, run.plan().manner(fault) == Manner::Agent, opens) {
-                (FaultKind::Pause { node }, true, true) => {
-                    said!(lang, "The agent on {node} pauses, but the rest of the node keeps running.", node)
-                }
-                (FaultKind::Loss { ppm }, _, true) if run.plan().network.fifo => {
+            match (&fault.kind, opens) {
+                (FaultType::Loss { ppm }, true) if run.plan().network.fifo => {
                     said!(
                         lang,
                         "The network starts dropping {percent}% of packets. TCP retransmits them, so \
@@ -399,8 +396,7 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                         percent = f64::from(*ppm) / 1e4
                     )
                 }
-                (FaultKind::Pause { node }, true, false) => said!(lang, "The agent on {node} resumes.", node),
-                (FaultKind::Partition { .. }, _, false) if run.plan().faults.iter().any(is_partitioning) => {
+                (FaultType::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
                     said!(lang, "One network fault ends, but the network is still partitioned.")
                 }
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
@@ -443,11 +439,21 @@ pub(crate) fn sides(groups: &[NodeSet], nodes: usize) -> impl Iterator<Item = No
     groups.iter().copied().chain([rest]).filter(|side| !side.is_empty())
 }
 
+/// Returns whether the node of a crash record is shut down in this way at the time of the record.
+fn goes_down_by(shutdown: Shutdown, record: &Record, run: &dyn Cluster) -> bool {
+    let mut starting = run.faults().iter().filter(|fault| fault.from == record.at());
+    starting.any(|fault| fault.kind.node() == Some(record.node) && fault.kind.shutdown() == Some(shutdown))
+}
+
 /// Says that a fault begins or ends. Empty for crashes and pauses, as the node's own records report those.
-fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
+fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
-        FaultKind::Crash { .. } | FaultKind::Pause { .. } => String::new(),
-        FaultKind::Partition { groups } => {
+        FaultType::Crash { .. } | FaultType::Pause { .. } => String::new(),
+        FaultType::AgentPause { node } if opens => {
+            said!(lang, "The agent on {node} pauses, but the rest of the node keeps running.", node)
+        }
+        FaultType::AgentPause { node } => said!(lang, "The agent on {node} resumes.", node),
+        FaultType::Partition { groups } => {
             let sides = sides(groups, nodes).map(|side| names::ends(side, NodeSet::EMPTY, lang).0);
             let sides = sides.collect::<Vec<_>>().join(" | ");
             if opens {
@@ -456,7 +462,7 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
                 said!(lang, "The network heals after being split into {sides}.", sides)
             }
         }
-        FaultKind::Cut { from, to } => {
+        FaultType::Cut { from, to } => {
             let (from, to) = names::ends(*from, *to, lang);
             if opens {
                 said!(lang, "Messages from {from} no longer reach {to}.", from, to)
@@ -464,7 +470,7 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
                 said!(lang, "The link from {from} to {to} is restored.", from, to)
             }
         }
-        FaultKind::Slow { from, to, extra } => {
+        FaultType::Slow { from, to, extra } => {
             let ((from, to), ms) =
                 (names::ends(*from, *to, lang), extra.seldom_exceeded(false).as_ms().round());
             if opens && extra.bounds().0 == extra.bounds().1 {
@@ -481,7 +487,7 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
                 said!(lang, "Messages from {from} to {to} are no longer delayed.", from, to)
             }
         }
-        FaultKind::Loss { ppm } => {
+        FaultType::Loss { ppm } => {
             let percent = f64::from(*ppm) / 1e4;
             if opens {
                 said!(lang, "The network starts dropping {percent}% of messages.", percent)
@@ -489,7 +495,7 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
                 said!(lang, "The period of {percent}% message loss ends.", percent)
             }
         }
-        FaultKind::Jump { nodes, by_ms } => jump(*nodes, *by_ms, opens, lang),
+        FaultType::Jump { nodes, by_ms } => jump(*nodes, *by_ms, opens, lang),
     }
 }
 
@@ -548,7 +554,7 @@ mod tests {
         let caption = said(&[3, 2, 1, 1, 1], 5, mock, Lang::Zh);
         assert_eq!(
             caption.text,
-            "S3 已得 4，需要 5（任期 3，选举领导者）。S4 的赞成已在途中，到达后就够了。"
+            "S3 已得到 4 票，选举领导者需要 5 票（任期 3）。S4 的票已在途中，送达后即可达到法定人数。"
         );
     }
 
@@ -595,7 +601,7 @@ mod tests {
             told(Lang::En),
             "The clock on S3 jumps forward by 500 ms, so leases and timers expire early."
         );
-        assert_eq!(told(Lang::Zh), "S3 的时钟向前跳了 500 ms：租约与定时器提前到期。");
+        assert_eq!(told(Lang::Zh), "S3 的时钟向前跳了 500 ms，因此租约与定时器提前到期。");
         let one = NodeSet::only(NodeId(1));
         assert_eq!(
             jump(one, -7, true, Lang::En),

@@ -83,4 +83,4 @@ pub use scene::count::{Count, weights_matter};
 pub use sought::Sought;
 pub use tally::{Answer, Share, TallyRing};
 pub use terms::explained;
-pub use windows::{Pane, WindowMark, windows};
+pub use windows::{Pane, WindowMark, fault_windows, windows};

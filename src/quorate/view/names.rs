@@ -3,7 +3,7 @@
 use super::tally::{Answer, Share, TallyRing};
 use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, listed_with_and, said, shown};
 use crate::quorum::Rule;
-use crate::sim::{Fault, FaultKind, Flight, Health, MessageName, NodeFrame, Which};
+use crate::sim::{Fault, FaultKind, FaultSpec, FaultType, Flight, Health, MessageName, NodeFrame, Which};
 
 /// Said of a node that is down.
 pub const CRASHED: Text = text!("crashed");
@@ -168,31 +168,38 @@ pub fn ends(from: NodeSet, to: NodeSet, lang: Lang) -> (String, String) {
 /// The label in the window of a fault, in a cluster of `nodes` nodes: `crash`, `partition {S4, S5} | rest`.
 #[must_use]
 pub fn fault(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
+    fault_label(&kind.into(), nodes, lang)
+}
+
+/// Returns the short label of a fault, such as `crash`.
+#[doc(hidden)]
+#[must_use]
+pub fn fault_label(kind: &FaultType, nodes: usize, lang: Lang) -> String {
     let pick = |text: Text| text.get(lang).to_owned();
     match kind {
-        FaultKind::Crash { amnesia: false, .. } => pick(text!("crash")),
-        FaultKind::Crash { amnesia: true, .. } => pick(text!("crash, disk lost")),
-        FaultKind::Pause { .. } => pick(text!("pause")),
-        FaultKind::Partition { groups } => {
+        FaultType::Crash { amnesia: false, .. } => pick(text!("crash")),
+        FaultType::Crash { amnesia: true, .. } => pick(text!("crash, disk lost")),
+        FaultType::Pause { .. } | FaultType::AgentPause { .. } => pick(text!("pause")),
+        FaultType::Partition { groups } => {
             let mut names: Vec<String> = groups.iter().map(|set| group(*set, lang)).collect();
             if groups.iter().map(|set| set.len()).sum::<usize>() < nodes {
                 names.push(pick(text!("rest")));
             }
             format!("{} {}", pick(text!("partition")), names.join(" | "))
         }
-        FaultKind::Cut { from, to } => {
+        FaultType::Cut { from, to } => {
             let (from, to) = (group(*from, lang), group(others(*from, *to), lang));
             said!(lang, "cut {from} → {to}", from, to)
         }
-        FaultKind::Slow { from, to, .. } => {
+        FaultType::Slow { from, to, .. } => {
             let (from, to) = (group(*from, lang), group(others(*from, *to), lang));
             said!(lang, "slow {from} → {to}", from, to)
         }
-        FaultKind::Loss { ppm } => {
+        FaultType::Loss { ppm } => {
             let percent = f64::from(*ppm) / 1e4;
             said!(lang, "{percent}% loss", percent)
         }
-        FaultKind::Jump { nodes, by_ms } => {
+        FaultType::Jump { nodes, by_ms } => {
             let (whose, sign, by) =
                 (group(*nodes, lang), if *by_ms < 0 { '−' } else { '+' }, by_ms.unsigned_abs());
             said!(lang, "clock {whose} {sign}{by} ms", whose, sign, by)
@@ -203,19 +210,19 @@ pub fn fault(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
 /// The name of a fault without its times: `Crash of S1`.
 #[doc(hidden)]
 #[must_use]
-pub fn fault_title(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
+pub fn fault_title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
     match kind {
-        FaultKind::Crash { node, .. } => said!(lang, "Crash of {node}", node),
-        FaultKind::Pause { node } => said!(lang, "Pause of {node}", node),
-        FaultKind::Partition { groups } if groups.len() == 1 && groups[0].len() < nodes => {
+        FaultType::Crash { node, .. } => said!(lang, "Crash of {node}", node),
+        FaultType::Pause { node } | FaultType::AgentPause { node } => said!(lang, "Pause of {node}", node),
+        FaultType::Partition { groups } if groups.len() == 1 && groups[0].len() < nodes => {
             said!(lang, "Partition isolating {side}", side = ends(groups[0], NodeSet::EMPTY, lang).0)
         }
-        FaultKind::Partition { .. }
-        | FaultKind::Cut { .. }
-        | FaultKind::Slow { .. }
-        | FaultKind::Loss { .. }
-        | FaultKind::Jump { .. } => {
-            let word = fault(kind, nodes, lang);
+        FaultType::Partition { .. }
+        | FaultType::Cut { .. }
+        | FaultType::Slow { .. }
+        | FaultType::Loss { .. }
+        | FaultType::Jump { .. } => {
+            let word = fault_label(kind, nodes, lang);
             let mut letters = word.chars();
             letters.next().map_or_else(String::new, |first| {
                 format!("{}{}", first.to_ascii_uppercase(), letters.as_str())
@@ -227,6 +234,13 @@ pub fn fault_title(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
 /// The accessible name of a fault: `Crash of S1 from 1010 to 1600 ms`.
 #[must_use]
 pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
+    fault_with_times(&what.into(), nodes, enabled, lang)
+}
+
+/// Returns the title of a fault with its interval, such as `Crash of S3 from 1000 to 1500 ms`.
+#[doc(hidden)]
+#[must_use]
+pub fn fault_with_times(what: &FaultSpec, nodes: usize, enabled: bool, lang: Lang) -> String {
     let mut out = fault_title(&what.kind, nodes, lang);
     let from = what.from.as_ms().round();
     let until = what.until.map(|until| until.as_ms().round());

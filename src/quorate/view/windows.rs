@@ -2,7 +2,7 @@
 
 use super::{Lanes, names};
 use crate::model::{Lang, NodeId, NodeSet, Time};
-use crate::sim::{Fault, FaultKind};
+use crate::sim::{Fault, FaultSpec};
 
 /// A box of a fault's window, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -56,17 +56,22 @@ pub fn windows<'a>(
     end: Time,
     lang: Lang,
 ) -> Vec<WindowMark> {
-    let marks = faults.into_iter().enumerate().map(|(place, (fault, enabled))| {
-        let everyone = NodeSet::full(lanes.nodes);
-        let (kind, solid, over) = match &fault.kind {
-            FaultKind::Crash { node, .. } => ("crash", true, NodeSet::only(*node)),
-            FaultKind::Pause { node } => ("pause", true, NodeSet::only(*node)),
-            FaultKind::Partition { groups } => ("partition", false, smallest(groups)),
-            FaultKind::Cut { from, .. } => ("cut", false, *from),
-            FaultKind::Slow { from, .. } => ("slow", false, *from),
-            FaultKind::Loss { .. } => ("loss", false, everyone),
-            FaultKind::Jump { nodes, .. } => ("jump", false, *nodes),
-        };
+    let convert = |(fault, enabled)| {
+        let mut spec = FaultSpec::from(fault);
+        spec.enabled = enabled;
+        spec
+    };
+    fault_windows(&Vec::from_iter(faults.into_iter().map(convert)), lanes, end, lang)
+}
+
+/// Lays out the boxes of faults over the lanes of the timeline.
+#[doc(hidden)]
+#[must_use]
+pub fn fault_windows(faults: &[FaultSpec], lanes: &Lanes, end: Time, lang: Lang) -> Vec<WindowMark> {
+    let marks = faults.iter().enumerate().map(|(place, fault)| {
+        let (everyone, over) = (NodeSet::full(lanes.nodes), fault.kind.marked_nodes(lanes.nodes));
+        let (kind, enabled) = (fault.kind.name(), fault.enabled);
+        let solid = fault.kind.stops_node() || fault.kind.is_pause();
         let left = lanes.x(fault.from);
         let right = lanes.x(fault.until.unwrap_or(end).max(fault.from));
         let width = (right - left).max(3.0);
@@ -83,8 +88,8 @@ pub fn windows<'a>(
             class: format!("pic-fault {kind}{}", if enabled { "" } else { " off" }),
             panes: neighbours(over.and(everyone)).into_iter().map(pane).collect(),
             solid,
-            label: names::fault(&fault.kind, lanes.nodes, lang),
-            name: names::window(fault, lanes.nodes, enabled, lang),
+            label: names::fault_label(&fault.kind, lanes.nodes, lang),
+            name: names::fault_with_times(fault, lanes.nodes, enabled, lang),
             endless: fault.until.is_none(),
         }
     });
@@ -93,11 +98,6 @@ pub fn windows<'a>(
 
 fn grown(lanes: &Lanes) -> f64 {
     (lanes.bar / 2.0 + 4.0).min(lanes.pitch / 2.0)
-}
-
-/// The smallest group of a partition, which counts as the one that is cut off.
-fn smallest(groups: &[NodeSet]) -> NodeSet {
-    groups.iter().copied().min_by_key(|group| group.len()).unwrap_or_default()
 }
 
 /// Groups of adjacent lanes: the first and the last of each.
@@ -115,6 +115,7 @@ fn neighbours(set: NodeSet) -> Vec<(NodeId, NodeId)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::sim::FaultKind;
 
     fn set(list: &[u8]) -> NodeSet {
         list.iter().map(|node| NodeId(*node)).collect()

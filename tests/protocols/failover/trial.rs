@@ -51,7 +51,9 @@ impl Trial {
     }
 
     pub fn add(&mut self, fault: Fault, manner: Manner) {
-        self.manners.insert(&fault, manner);
+        match (&fault.kind, manner) {
+(FaultKind::Crash { node, .. }, Manner::Clean) => self.manners.clean.push((*node, fault.from)),
+(FaultKind::Crash { node, .. }, Manner::PowerCut) | (FaultKind::Pause { node }, Manner::Agent) => self.manners.others.push((*node, fault.from, manner)), _ => {} }
         self.scenario.faults.push(Planned { fault, enabled: true });
     }
 
@@ -74,7 +76,7 @@ impl Trial {
 
     /// The scenario that ends at a time.
     pub fn until(&self, end: Time) -> Scenario {
-        let Manners { clean, others } = self.manners.clone();
+        let Manners { clean, others, .. } = self.manners.clone();
         Scenario {
             duration: Span(end.0),
             stops: clean,

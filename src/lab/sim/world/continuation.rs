@@ -36,7 +36,7 @@ impl<P: Protocol> Continuation for Continued<P> {
         let Self(world, end) = self;
         let Some(event) = world.next_event(until) else { return 0 };
         let is_new = matches!(event, Event::Issue { .. } | Event::Hand { .. } | Event::Change { .. })
-            || matches!(event, Event::Fault { which, .. } if world.plan().faults[usize::from(which)].from > *end);
+            || matches!(event, Event::Fault { which, .. } if world.faults()[usize::from(which)].from > *end);
         if !is_new {
             world.core.events += 1;
             world.happen(event, Some(recorder));

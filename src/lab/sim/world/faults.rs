@@ -1,57 +1,52 @@
 //! Faults and changes during a run: crashes, pauses, jumping clocks, and changes of the quorum rule.
 
 use super::{Replica, World};
-use crate::model::{Durable, Manner, NodeId, Protocol, TimerKind};
+use crate::model::{Durable, NodeId, Protocol, TimerKind};
 use crate::sim::change::Way;
 use crate::sim::core::Event;
-use crate::sim::faults::FaultKind;
 use crate::sim::host::Health;
 use crate::sim::observe::Nodes;
 use crate::sim::record::{Detail, Loss, Record};
 use crate::sim::recorder::Recorder;
 use crate::sim::writes::Writes;
+use crate::sim::{FaultType, Shutdown};
 use std::sync::Arc;
 
 impl<P: Protocol> World<P> {
     pub(super) fn turn(&mut self, which: u16, opens: bool, mut recorder: Option<&mut Recorder>) {
-        let plan = Arc::clone(&self.core.plan);
-        let fault = &plan.faults[usize::from(which)];
-        let is_of_agent = P::AGENT.is_some() && plan.manner(fault) == Manner::Agent;
-        if !is_of_agent {
-            self.core.weather.turn(&plan.faults, which, opens);
-        }
+        self.core.weather.set_active(&self.core.faults, which, opens);
         if let Some(recorder) = recorder.as_deref_mut() {
             let fault = Detail::Fault { which: which.into(), opens };
             recorder.push(Record::new(self.core.now, NodeId(0), fault));
         }
-        match fault.kind {
-            FaultKind::Pause { node } if is_of_agent => {
+        match self.core.faults[usize::from(which)].kind {
+            FaultType::AgentPause { node } => {
                 let host = &mut self.core.hosts[node.index()];
                 host.agent_pauses = if opens { host.agent_pauses + 1 } else { host.agent_pauses - 1 };
                 if host.agent_pauses == 0 && host.health == Health::Up {
                     self.replay_backlog(node);
                 }
             }
-            FaultKind::Crash { node, amnesia } if opens => {
-                self.crash(node, amnesia, plan.manner(fault), recorder)
+            FaultType::Crash { node, amnesia, shutdown } if opens => {
+                self.crash(node, amnesia, shutdown, recorder)
             }
-            FaultKind::Crash { node, .. } => {
-                if !self.core.weather.holds(&plan.faults, node, true) {
+            FaultType::Crash { node, .. } => {
+                if !self.core.weather.is_crashed(node) {
                     self.restart(node, recorder);
                 }
             }
-            FaultKind::Pause { node } if opens => {
+            FaultType::Pause { node } if opens => {
                 if self.health(node) == Health::Up {
                     self.core.hosts[node.index()].health = Health::Paused;
                     self.note(node, Detail::Pause, recorder);
                 }
             }
-            FaultKind::Pause { node } => self.resume(node, recorder),
-            FaultKind::Partition { .. }
-            | FaultKind::Cut { .. }
-            | FaultKind::Slow { .. }
-            | FaultKind::Loss { .. } => {}
-            FaultKind::Jump { nodes, by_ms } => {
+            FaultType::Pause { node } => self.resume(node, recorder),
+            FaultType::Partition { .. }
+            | FaultType::Cut { .. }
+            | FaultType::Slow { .. }
+            | FaultType::Loss { .. } => {}
+            FaultType::Jump { nodes, by_ms } => {
                 self.core.jump(nodes, if opens { by_ms.into() } else { -i64::from(by_ms) });
             }
         }
@@ -103,8 +98,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn crash(&mut self, node: NodeId, amnesia: bool, manner: Manner, mut recorder: Option<&mut Recorder>) {
-        let is_clean = manner == Manner::Clean && self.health(node) == Health::Up;
+    fn crash(
+        &mut self,
+        node: NodeId,
+        amnesia: bool,
+        shutdown: Shutdown,
+        mut recorder: Option<&mut Recorder>,
+    ) {
+        let is_clean = shutdown == Shutdown::Clean && self.health(node) == Health::Up;
         if is_clean {
             self.prompt(node, P::leave, recorder.as_deref_mut());
             while self.replicas[node.index()].writes.sync() {
@@ -114,7 +115,7 @@ impl<P: Protocol> World<P> {
         let was_running = self.health(node) != Health::Crashed;
         let replica = &mut self.replicas[node.index()];
         replica.writes = Writes::default();
-        if manner == Manner::PowerCut {
+        if shutdown == Shutdown::PowerLoss {
             replica.disk.cut_power();
         }
         if amnesia {
@@ -134,7 +135,7 @@ impl<P: Protocol> World<P> {
         if !(is_clean && P::DRAINS) {
             self.core.network.break_all(node);
         }
-        if let Some(resets) = P::RESETS.filter(|_| was_running && manner != Manner::PowerCut) {
+        if let Some(resets) = P::RESETS.filter(|_| was_running && shutdown != Shutdown::PowerLoss) {
             self.prompt(node, resets, recorder.as_deref_mut());
         }
         self.core.hosts[node.index()].lives += 1;
@@ -146,7 +147,7 @@ impl<P: Protocol> World<P> {
         if self.health(node) != Health::Crashed {
             return;
         }
-        let paused = self.core.weather.holds(&self.core.plan.faults, node, false);
+        let paused = self.core.weather.is_paused(node);
         let host = &mut self.core.hosts[node.index()];
         host.health = if paused { Health::Paused } else { Health::Up };
         host.lives += 1;
@@ -161,8 +162,7 @@ impl<P: Protocol> World<P> {
     }
 
     fn resume(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {
-        if self.health(node) != Health::Paused || self.core.weather.holds(&self.core.plan.faults, node, false)
-        {
+        if self.health(node) != Health::Paused || self.core.weather.is_paused(node) {
             return;
         }
         self.note(node, Detail::Resume, recorder);

@@ -3,7 +3,7 @@
 use super::World;
 use crate::model::{Protocol, Time};
 use crate::sim::core::{Core, Event};
-use crate::sim::{Fault, Recorder};
+use crate::sim::{FaultSpec, Recorder};
 use std::any::Any;
 use std::sync::Arc;
 
@@ -63,9 +63,11 @@ impl<'a> Head<'a> {
     pub(crate) fn copy(&mut self, other: &mut Head<'_>) -> bool {
         let (plan, theirs) = (Arc::clone(&self.world.core().plan), Arc::clone(&other.world.core().plan));
         let now = other.now();
-        let moved =
-            || plan.faults.iter().zip(&theirs.faults).zip(0..).filter(|((own, other), _)| own != other);
-        let is_later = |own: &Fault, other: &Fault| own.kind == other.kind && now < own.from.min(other.from);
+        let (faults, their_faults) =
+            (Arc::clone(&self.world.core().faults), Arc::clone(&other.world.core().faults));
+        let moved = || faults.iter().zip(&*their_faults).zip(0..).filter(|((own, other), _)| own != other);
+        let is_later =
+            |own: &FaultSpec, other: &FaultSpec| own.kind == other.kind && now < own.from.min(other.from);
         debug_assert_eq!((plan.seed, plan.faults.len()), (theirs.seed, theirs.faults.len()));
         if plan.rule != theirs.rule
             || !moved().all(|((own, other), _)| is_later(own, other))
@@ -74,7 +76,7 @@ impl<'a> Head<'a> {
             return false;
         }
         let core = self.world.core();
-        core.plan = Arc::clone(&plan);
+        (core.plan, core.faults) = (plan, Arc::clone(&faults));
         for (_, index) in moved() {
             core.queue.cancel_ranked(|event| matches!(event, Event::Fault { which, .. } if *which == index));
             core.schedule_fault(index);

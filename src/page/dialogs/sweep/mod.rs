@@ -79,9 +79,13 @@ fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
     let end = scenario.duration.as_ms();
     let mut list = vec![(texts::ONLY_SEEDS.get(lang).to_owned(), String::new())];
     // Paths count the faults of the document, in which those of a site are one.
-    let written = scenario.faults.iter().enumerate().filter(|(own, _)| scenario.together(*own).start == *own);
-    for (place, (_, planned)) in written.enumerate() {
-        let name = names::fault(&planned.fault.kind, nodes, lang);
+    let written = scenario
+        .fault_specs()
+        .into_iter()
+        .enumerate()
+        .filter(|(own, _)| scenario.together(*own).start == *own);
+    for (place, (_, fault)) in written.enumerate() {
+        let name = names::fault_label(&fault.kind, nodes, lang);
         list.push((say(texts::WHEN, lang, &[("what", &name)]), format!("faults[{place}]=0..{end}/41")));
     }
     for setting in spec.settings {

@@ -7,7 +7,6 @@ use crate::words::say;
 use quorate::draw::{CrashPosition, round};
 use quorate::scenario::Parameter;
 use quorate::session::{Action, Side};
-use quorate::sim::FaultKind;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -77,10 +76,7 @@ pub(super) fn Crash(props: &CrashProps) -> Html {
     let Some(current) = positions.iter().position(|position| position.is_current) else {
         return Html::default();
     };
-    let node = view.host.read(|session| {
-        let kind = &lab(session, view.side).run().plan().faults.get(props.fault)?.kind;
-        if let FaultKind::Crash { node, .. } | FaultKind::Pause { node } = kind { Some(*node) } else { None }
-    });
+    let node = view.host.read(|session| lab(session, view.side).run().faults().get(props.fault)?.kind.node());
     let name = say(
         words::FAULT_OF,
         view.lang,

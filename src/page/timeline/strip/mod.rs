@@ -19,9 +19,9 @@ use crate::words::{self, number, say};
 use quorate::draw::{Shape, round};
 use quorate::explain::severity;
 use quorate::model::{Lang, Time, said};
-use quorate::scenario::{Parameter, Planned, Scenario};
+use quorate::scenario::{Parameter, Scenario};
 use quorate::session::Session;
-use quorate::sim::FaultKind;
+use quorate::sim::{FaultSpec, FaultType};
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
 use shapes::{BAND, fits, frame_shape, range_shape};
@@ -44,13 +44,9 @@ pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
     let edited = session.what_changed().into_iter().flat_map(|changed| {
         changed.edits.iter().rev().filter_map(|edit| edit.parameter(&changed.original, &changed.edited))
     });
-    let is_crash =
-        |planned: &Planned| planned.enabled && matches!(planned.fault.kind, FaultKind::Crash { .. });
-    let fault = scenario
-        .faults
-        .iter()
-        .rposition(is_crash)
-        .or(scenario.faults.iter().rposition(|planned| planned.enabled));
+    let is_crash = |fault: &FaultSpec| fault.enabled && matches!(fault.kind, FaultType::Crash { .. });
+    let faults = scenario.fault_specs();
+    let fault = faults.iter().rposition(is_crash).or(faults.iter().rposition(|fault| fault.enabled));
     let unasked = edited.chain(fault.map(Parameter::Start)).filter(|_| {
         host.is_told()
             && !scenario.has_script()

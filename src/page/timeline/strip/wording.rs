@@ -4,7 +4,7 @@ use crate::host::Host;
 use crate::words::{self, number, say};
 use quorate::model::{Lang, SettingValue, said};
 use quorate::scenario::{Parameter, Scenario};
-use quorate::sim::FaultKind;
+use quorate::sim::FaultType;
 use quorate::sweep::OutcomeRange;
 use quorate::verdict::Outcome;
 use quorate::view::names;
@@ -13,11 +13,11 @@ use std::rc::Rc;
 
 /// The name of a parameter, as it stands before a value.
 pub(crate) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> String {
-    let fault = parameter.fault().and_then(|place| scenario.faults.get(place));
+    let fault = parameter.fault().and_then(|place| scenario.fault_spec(place));
     let what =
-        fault.map(|planned| host.named(&names::fault_title(&planned.fault.kind, scenario.instances(), lang)));
+        fault.as_ref().map(|fault| host.named(&names::fault_title(&fault.kind, scenario.instances(), lang)));
     let phase = |phase: usize| scenario.spec().phases.get(phase).map_or("", |word| word.name.get(lang));
-    let is_crash = fault.is_some_and(|planned| matches!(planned.fault.kind, FaultKind::Crash { .. }));
+    let is_crash = fault.is_some_and(|fault| matches!(fault.kind, FaultType::Crash { .. }));
     match (parameter, what) {
         (Parameter::End(_), Some(what)) => said!(lang, "{what}, ending at", what),
         (_, Some(what)) if is_crash => said!(lang, "{what} at", what),

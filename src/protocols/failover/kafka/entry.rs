@@ -4,8 +4,8 @@ use super::spec::Acks;
 use super::{Kafka, SPEC, Set};
 use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 use crate::failover::entry::{LOGS_AGREE, details, forced, goals, too_few, too_many, weights};
-use crate::model::{Manner, Protocol, SettingValue, Settings, Setup, Span, Text};
-use crate::sim::{Fault, FaultKind, Plan};
+use crate::model::{Protocol, SettingValue, Settings, Setup, Span, Text};
+use crate::sim::{FaultSpec, FaultType, Plan, Shutdown};
 
 impl Listed for Kafka {
     const DETAILS: Details = Details {
@@ -64,12 +64,12 @@ impl Listed for Kafka {
 
 fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
     let config = Kafka::configure(&Setup::new(&plan.rule, settings));
-    let is_of_broker =
-        |fault: &&Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if config.servers.contains(node));
-    let stops = plan.faults.iter().filter(is_of_broker).map(|fault| plan.manner(fault));
-    let has_power_cut = stops.clone().any(|manner| manner == Manner::PowerCut);
+    let is_of_broker = |fault: &&FaultSpec| matches!(fault.kind, FaultType::Crash { node, .. } if config.servers.contains(node));
+    let faults = plan.fault_specs();
+    let stops = faults.iter().filter(is_of_broker).filter_map(|fault| fault.kind.shutdown());
+    let has_power_cut = stops.clone().any(|shutdown| shutdown == Shutdown::PowerLoss);
     // The controller cannot tell a killed process from a power cut. If it trusts no broker, it elects the last leader.
-    let unclean_stops = stops.filter(|manner| *manner != Manner::Clean).count();
+    let unclean_stops = stops.filter(|shutdown| *shutdown != Shutdown::Clean).count();
     if property == LOGS_AGREE {
         None
     } else if config.sets().any(|set| set.acks == Acks::Leader) {

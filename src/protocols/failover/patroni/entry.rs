@@ -7,7 +7,7 @@ use crate::failover::entry::{
     LOGS_AGREE, ONE_ACKNOWLEDGES, details, forced, goals, mistaken_unit, too_few, weights,
 };
 use crate::model::{Arg, Heeds, Protocol, SettingValue, Settings, Setup, Span, Text, Witness};
-use crate::sim::{FaultKind, Intervention, Plan};
+use crate::sim::{FaultType, Intervention, Plan};
 
 impl Listed for Patroni {
     const DETAILS: Details = Details {
@@ -84,12 +84,12 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
 
 /// Why a primary may outlive its lease in this run.
 fn unfenced(plan: &Plan, set: &Set) -> Option<Text> {
-    let has = |is_it: fn(&FaultKind) -> bool| plan.faults.iter().any(|fault| is_it(&fault.kind));
+    let has = |is_it: fn(&FaultType) -> bool| plan.fault_specs().iter().any(|fault| is_it(&fault.kind));
     let is_timed =
         |hand: &Intervention| matches!(hand, Intervention::Timeout { .. } | Intervention::PutOff { .. });
-    if has(|kind| matches!(kind, FaultKind::Pause { .. })) {
+    if has(FaultType::is_pause) {
         Some(text!("a paused agent cannot demote its database in time"))
-    } else if has(|kind| matches!(kind, FaultKind::Jump { .. }))
+    } else if has(|kind| matches!(kind, FaultType::Jump { .. }))
         || plan.clocks.iter().any(|clock| clock.drift_ppm != 0)
         || plan.timers_by_hand
         || plan.interventions.iter().any(is_timed)

@@ -4,11 +4,9 @@ use super::wire::Roster;
 use super::{Nemesis, Options, group, nemesis};
 use crate::catalogue::PROTOCOLS;
 use crate::cli::{Failure, complain, source, span};
-use crate::model::{Lang, Manner, NodeId, Span, SpanRange, Time, said};
-use crate::scenario::{
-    CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, FAULTS_MAX, FaultEntry, Scenario, beyond_exec,
-};
-use crate::sim::{Asks, ClientPlan, FaultKind, Pace, Plan};
+use crate::model::{Lang, NodeId, Span, SpanRange, Time, said};
+use crate::scenario::{CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, FAULTS_MAX, Scenario, beyond_exec};
+use crate::sim::{Asks, ClientPlan, FaultType, Pace, Plan, Shutdown};
 use std::hash::{BuildHasher, RandomState};
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -76,10 +74,12 @@ impl Conditions {
         let timeout = Duration::from_micros(length("--timeout", options.timeout)?.0);
         let warm_up = span("--warm-up", options.warm_up, Span(0)..=Span(DURATION_MAX.0 - duration.0), lang)?;
         scenario.edit_faults(|faults| {
-            faults.retain(|entry| unapplied_fault(&entry.fault.kind).is_none());
-            for FaultEntry { fault, manner, .. } in faults {
+            faults.retain(|entry| unapplied_fault(&entry.kind).is_none());
+            for fault in faults {
                 *fault = fault.moved_to(fault.from + warm_up);
-                *manner = if is_applied(*manner) { *manner } else { Manner::Plain };
+                if unapplied_flag(&fault.kind).is_some() {
+                    fault.kind.simplify();
+                }
             }
         });
         let (nodes, mut plan) = (scenario.weights.len(), scenario.plan());
@@ -156,7 +156,7 @@ fn add_partitions(scenario: &mut Scenario, duration: Span, interval: Span, seed:
     let mut partitions = nemesis::partitions(nodes, duration, interval, seed);
     scenario.edit_faults(|faults| {
         let room = FAULTS_MAX.saturating_sub(faults.len());
-        faults.extend(partitions.by_ref().take(room).map(|fault| FaultEntry::new(fault, Manner::Plain)));
+        faults.extend(partitions.by_ref().take(room));
     });
     if nodes == 1 {
         complain(&said!(lang, "warning: a single-node cluster cannot be partitioned."));
@@ -211,14 +211,18 @@ fn usual_clients(nodes: usize, asked: Option<usize>) -> Vec<ClientPlan> {
     (0..count).map(client).collect()
 }
 
-fn unapplied_fault(kind: &FaultKind) -> Option<&'static str> {
-    let is_unpaused = matches!(kind, FaultKind::Pause { .. }) && !group::CAN_PAUSE;
-    matches!(kind, FaultKind::Jump { .. }).then_some("jump").or(is_unpaused.then_some("pause"))
+fn unapplied_fault(kind: &FaultType) -> Option<&'static str> {
+    let is_unpaused = kind.is_pause() && !group::CAN_PAUSE;
+    matches!(kind, FaultType::Jump { .. }).then_some("jump").or(is_unpaused.then_some("pause"))
 }
 
-/// A fault with any other manner happens as a plain one.
-fn is_applied(manner: Manner) -> bool {
-    manner == Manner::Plain || manner == Manner::Clean && group::CAN_TERMINATE
+/// Returns the document flag that cannot be applied to a real process. The fault then happens without it.
+fn unapplied_flag(kind: &FaultType) -> Option<&'static str> {
+    match kind.shutdown() {
+        Some(Shutdown::Clean) => (!group::CAN_TERMINATE).then_some("clean"),
+        Some(Shutdown::PowerLoss) => Some("power_cut"),
+        Some(Shutdown::Killed) | None => matches!(kind, FaultType::AgentPause { .. }).then_some("agent"),
+    }
 }
 
 /// The fields of the document that have no effect, and the parts of the others that have none.
@@ -226,10 +230,9 @@ fn unapplied(scenario: &Scenario) -> Vec<&'static str> {
     let mut names = beyond_exec(scenario);
     names.extend((!scenario.network.own.is_empty()).then_some("network.delays"));
     names.extend(scenario.clients.iter().any(|client| client.asks != Asks::Registers).then_some("asks"));
-    let plan = scenario.plan();
-    for fault in &plan.faults {
+    for fault in scenario.fault_specs().iter().filter(|fault| fault.enabled) {
         names.extend(unapplied_fault(&fault.kind));
-        names.extend(Some(scenario.manner(fault)).filter(|manner| !is_applied(*manner)).map(Manner::name));
+        names.extend(unapplied_flag(&fault.kind));
     }
     names.sort_unstable();
     names.dedup();

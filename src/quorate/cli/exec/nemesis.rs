@@ -4,7 +4,7 @@
 //! of overlapping majorities is left out, as a recording could not show it.
 
 use crate::model::{NodeId, Span, SpanRange, Time};
-use crate::sim::{Fault, FaultKind, Force, Stream};
+use crate::sim::{FaultSpec, FaultType, Force, Stream};
 
 /// The partitions of a run. The first begins within its first third, so that a short run has one too.
 pub(super) fn partitions(
@@ -12,7 +12,7 @@ pub(super) fn partitions(
     duration: Span,
     interval: Span,
     seed: u64,
-) -> impl Iterator<Item = Fault> {
+) -> impl Iterator<Item = FaultSpec> {
     let mut stream = Stream::of(seed, Force::Storm, 0, 0);
     let around = |mean: u64| SpanRange { least: Span(mean / 2), most: Span(mean + mean / 2) };
     let mut next = Time(0) + stream.span(around(interval.0.min(duration.0 / 5)));
@@ -23,7 +23,7 @@ pub(super) fn partitions(
         let size = [1, ((nodes - 1) / 3).max(1), nodes / 2][stream.below(3) as usize];
         let mut rest = Vec::from_iter(NodeId::all(nodes));
         let side = (0..size).map(|_| rest.swap_remove(stream.below(rest.len() as u64) as usize)).collect();
-        Some(Fault { kind: FaultKind::Partition { groups: vec![side] }, from, until: Some(until) })
+        Some(FaultSpec::new(FaultType::Partition { groups: vec![side] }, from, Some(until)))
     })
 }
 

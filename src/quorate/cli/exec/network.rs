@@ -1,7 +1,7 @@
 //! The fate of messages, under the scenario's delays and the faults that are open.
 
 use crate::model::{NodeId, NodeSet, Span, Time};
-use crate::sim::{FaultKind, Force, Plan, Stream, Transit, Weather};
+use crate::sim::{FaultSpec, FaultType, Force, Plan, Stream, Transit, Weather};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The sender and the recipient.
@@ -17,6 +17,7 @@ pub(super) struct Fate {
 pub(super) struct Network<'a> {
     plan: &'a Plan,
     nodes: usize,
+    pub faults: Vec<FaultSpec>,
     pub weather: Weather,
     /// The open faults, by their index.
     open: BTreeSet<u16>,
@@ -27,12 +28,20 @@ pub(super) struct Network<'a> {
 impl<'a> Network<'a> {
     pub fn new(plan: &'a Plan, nodes: usize) -> Self {
         let (weather, stream) = (Weather::new(nodes), Stream::of(plan.seed, Force::Link, 0, 0));
-        Self { plan, nodes, weather, open: BTreeSet::new(), stream, last_arrivals: BTreeMap::new() }
+        Self {
+            plan,
+            nodes,
+            faults: plan.fault_specs(),
+            weather,
+            open: BTreeSet::new(),
+            stream,
+            last_arrivals: BTreeMap::new(),
+        }
     }
 
     /// Opens or closes a fault.
     pub fn turn(&mut self, fault: u16, opens: bool) {
-        self.weather.turn(&self.plan.faults, fault, opens);
+        self.weather.set_active(&self.faults, fault, opens);
         if opens {
             self.open.insert(fault);
         } else {
@@ -48,7 +57,7 @@ impl<'a> Network<'a> {
     pub fn sides(&self) -> Vec<NodeSet> {
         let mut sides = vec![NodeSet::full(self.nodes)];
         for fault in &self.open {
-            let FaultKind::Partition { groups } = &self.plan.faults[usize::from(*fault)].kind else {
+            let FaultType::Partition { groups } = &self.faults[usize::from(*fault)].kind else {
                 continue;
             };
             for group in groups {

@@ -9,8 +9,8 @@ use crate::model::{
 };
 use crate::scenario::Scenario;
 use crate::sim::{
-    Cluster, Detail, Frame, Health, Heard, History, Moment, NodeFrame, Observer, Plan, Progress, Record,
-    Trace,
+    Cluster, Detail, FaultSpec, Frame, Health, Heard, History, Moment, NodeFrame, Observer, Plan, Progress,
+    Record, Trace,
 };
 use std::sync::Arc;
 
@@ -91,6 +91,10 @@ impl Cluster for Player {
 
     fn plan(&self) -> &Plan {
         &self.plan
+    }
+
+    fn faults(&self) -> &[FaultSpec] {
+        &self.tape.faults
     }
 
     fn reconfigures(&self) -> bool {

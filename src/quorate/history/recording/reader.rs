@@ -178,7 +178,11 @@ impl Body {
             text: spec.summary.into(),
             duration: Span(tape.now.0).max(DURATION_LEAST),
             clients: Vec::new(),
-            faults: tape.faults.iter().map(|fault| Planned { fault: fault.clone(), enabled: true }).collect(),
+            faults: tape
+                .faults
+                .iter()
+                .map(|fault| Planned { fault: fault.to_released(), enabled: true })
+                .collect(),
             recording: Some(Arc::new(Recording {
                 legend,
                 layout: head.layout.clone(),

@@ -1,7 +1,7 @@
 //! The events of a recording, with indexes that give the state at any moment without a replay.
 
 use crate::model::{Fact, Literals, NodeId, NodeSet, Spec, Time};
-use crate::sim::{Detail, Fault, FaultKind, Flight, Health, Loss, MessageName, Record, Trace, Weather};
+use crate::sim::{Detail, FaultSpec, FaultType, Flight, Health, Loss, MessageName, Record, Trace, Weather};
 use std::collections::BTreeMap;
 
 /// The state of a node.
@@ -31,7 +31,7 @@ struct Way {
 #[derive(Default)]
 pub(super) struct Tape {
     pub(super) trace: Trace,
-    pub(super) faults: Vec<Fault>,
+    pub(super) faults: Vec<FaultSpec>,
     pub(super) literals: Literals,
     /// The time of the events that are added next.
     pub(super) now: Time,
@@ -129,26 +129,26 @@ impl Tape {
 
     /// Starts a node, for the first time or again.
     pub(super) fn start(&mut self, node: NodeId) {
-        self.end_fault(|kind| *kind == FaultKind::Crash { node, amnesia: false });
+        self.end_fault(|kind| *kind == FaultType::crash(node));
         self.event(node, &[Detail::Boot, Detail::Role { role: 0, epoch: 0, leads: false }]);
         self.set(node, State { unreachable: self.latest(node).unreachable, ..STARTED });
     }
 
     pub(super) fn crash(&mut self, node: NodeId) {
-        self.end_fault(|kind| *kind == FaultKind::Pause { node });
-        self.begin_fault(FaultKind::Crash { node, amnesia: false });
+        self.end_fault(|kind| *kind == FaultType::Pause { node });
+        self.begin_fault(FaultType::crash(node));
         self.event(node, &[Detail::Crash { amnesia: false }]);
         self.set(node, State { health: Health::Crashed, leads: false, ..self.latest(node) });
     }
 
     pub(super) fn pause(&mut self, node: NodeId) {
-        self.begin_fault(FaultKind::Pause { node });
+        self.begin_fault(FaultType::Pause { node });
         self.event(node, &[Detail::Pause]);
         self.set(node, State { health: Health::Paused, ..self.latest(node) });
     }
 
     pub(super) fn resume(&mut self, node: NodeId) {
-        self.end_fault(|kind| *kind == FaultKind::Pause { node });
+        self.end_fault(|kind| *kind == FaultType::Pause { node });
         self.event(node, &[Detail::Resume]);
         self.set(node, State { health: Health::Up, ..self.latest(node) });
     }
@@ -156,13 +156,13 @@ impl Tape {
     /// Splits the network, in place of any earlier partition.
     pub(super) fn partition(&mut self, groups: Vec<NodeSet>) {
         self.heal();
-        self.begin_fault(FaultKind::Partition { groups });
+        self.begin_fault(FaultType::Partition { groups });
         self.turn_partition(self.faults.len() - 1, true);
     }
 
     /// Ends the partition, if there is one.
     pub(super) fn heal(&mut self) {
-        if let Some(which) = self.end_fault(|kind| matches!(kind, FaultKind::Partition { .. })) {
+        if let Some(which) = self.end_fault(|kind| matches!(kind, FaultType::Partition { .. })) {
             self.turn_partition(which, false);
         }
     }
@@ -170,18 +170,18 @@ impl Tape {
     fn turn_partition(&mut self, which: usize, opens: bool) {
         self.event(NodeId(0), &[Detail::Fault { which, opens }]);
         let mut weather = Weather::new(self.states.len());
-        weather.turn(&self.faults, which as u16, opens);
+        weather.set_active(&self.faults, which as u16, opens);
         for node in NodeId::all(self.states.len()) {
             self.set(node, State { unreachable: weather.unreachable(node), ..self.latest(node) });
         }
     }
 
-    fn begin_fault(&mut self, kind: FaultKind) {
-        self.faults.push(Fault { kind, from: self.now, until: None });
+    fn begin_fault(&mut self, kind: FaultType) {
+        self.faults.push(FaultSpec::new(kind, self.now, None));
     }
 
     /// Ends the open fault of a kind, and returns its index.
-    fn end_fault(&mut self, is_it: impl Fn(&FaultKind) -> bool) -> Option<usize> {
+    fn end_fault(&mut self, is_it: impl Fn(&FaultType) -> bool) -> Option<usize> {
         let which = self.faults.iter().position(|fault| fault.until.is_none() && is_it(&fault.kind))?;
         self.faults[which].until = Some(self.now);
         Some(which)

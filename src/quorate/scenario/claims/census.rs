@@ -195,10 +195,10 @@ impl List {
             }
             (What::Fault { which, node: wanted }, Detail::Fault { which: index, opens: true }) => {
                 node = wanted.filter(|id| site_member(*id).is_none());
-                run.plan().faults.get(index).is_some_and(|planned| {
+                run.faults().get(index).is_some_and(|planned| {
                     let is_meant = match which {
                         Faults::Nth(number) => index + 1 == number as usize,
-                        Faults::Kind(name) => fault::Breakage::tag(&planned.kind) == name,
+                        Faults::Kind(name) => planned.kind.name() == name,
                         Faults::Any => true,
                     };
                     let hits = |node| fault::hits(&planned.kind, node, run.rule().nodes());

@@ -135,7 +135,7 @@ document! {
     /// The clients. Defaults to one client with default settings.
     "clients" [RUN EXEC]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX), by named_clients and set_named_clients;
     /// The faults.
-    "faults" [RUN EXEC]: FAULTS, by fault_entries and set_faults;
+    "faults" [RUN EXEC]: FAULTS, by fault_specs and set_faults;
     /// Changes of weights and thresholds during the run.
     "changes" [OWN RARE]: List(ChangeForm, 0, CHANGES_MAX) => changes;
     /// Manual actions on individual messages and nodes.

@@ -3,19 +3,45 @@
 use super::form::*;
 use super::law::Law;
 use super::reader::ms_text;
-use crate::model::{Manner, NodeId, NodeSet, Span, Time};
-use crate::scenario::{FAULTS_MAX, FaultEntry, JUMP_MAX, UNTIL_MAX, of_site, stands_for};
-use crate::sim::{Fault, FaultKind};
+use crate::model::{NodeId, NodeSet, Span, Time};
+use crate::scenario::{FAULTS_MAX, JUMP_MAX, UNTIL_MAX, of_site, stands_for};
+use crate::sim::{FaultSpec, FaultType, Shutdown};
 
 /// The faults of a run.
 pub(in crate::scenario) const FAULTS: FaultList = FaultList;
 /// The faults as they are written: one that hits a site stands for one of each of its nodes.
 const WRITTEN: List<FaultForm> = List(FaultForm, 0, FAULTS_MAX);
 
+/// A fault as it appears in a document, where an agent pause is a `pause` with the flag `agent`.
+#[derive(Clone, PartialEq)]
+struct WrittenFault {
+    kind: FaultType,
+    from: Time,
+    until: Option<Time>,
+    agent: bool,
+    enabled: bool,
+}
+
+impl WrittenFault {
+    fn new(fault: FaultSpec) -> Self {
+        let FaultSpec { mut kind, from, until, enabled, .. } = fault;
+        let agent = matches!(kind, FaultType::AgentPause { .. });
+        kind.widen_agent_pause();
+        Self { kind, from, until, agent, enabled }
+    }
+
+    fn into_spec(self) -> FaultSpec {
+        let agent_pause = self.kind.node().filter(|_| self.agent).map(|node| FaultType::AgentPause { node });
+        let mut fault = FaultSpec::new(agent_pause.unwrap_or(self.kind), self.from, self.until);
+        fault.enabled = self.enabled;
+        fault
+    }
+}
+
 object! {
     /// A fault and the time window in which it is active.
-    pub(in crate::scenario) struct FaultForm: FaultEntry as "fault", |fields, run|
-    [FaultEntry { fault: Fault { kind, from, until }, enabled, manner }] => {
+    struct FaultForm: WrittenFault as "fault", |fields, run|
+    [WrittenFault { kind, from, until, agent, enabled }] => {
         ..kind: Breakage;
         /// The start time.
         from: MOMENT;
@@ -23,30 +49,29 @@ object! {
         until: Moment(Time(0), UNTIL_MAX).optional(), wrong if until.is_some_and(|until| until <= from)
             => words!("a time after `from` ({from} ms)", from = ms_text(Span(from.0)));
         /// Whether the node also loses the data on its disk.
-        amnesia: Flag.or(false), in kind: [FaultKind::Crash { amnesia, .. }],
-            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
+        amnesia: Flag.or(false), in kind: [FaultType::Crash { amnesia, .. }],
+            absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
         /// Whether this is a clean shutdown. The node finishes its writes and notifies the other nodes if the
         /// protocol supports it.
-        clean: Flag.or(false), get *manner == Manner::Clean,
-            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
+        clean: Flag.or(false), get kind.shutdown() == Some(Shutdown::Clean),
+            absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
         /// Whether this is a power failure, in which the node loses all unflushed writes.
-        power_cut: Flag.or(false), get *manner == Manner::PowerCut,
-            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`"),
+        power_cut: Flag.or(false), get kind.shutdown() == Some(Shutdown::PowerLoss),
+            absent if !matches!(kind, FaultType::Crash { .. }) => words!("omitted, because it only applies to a `crash`"),
             wrong if power_cut && clean => words!("omitted, because this is a `clean` shutdown");
         /// Whether to pause only the node's agent (for example, Patroni but not its database). If the node
         /// has no agent, the whole node pauses.
-        agent: Flag.or(false), get *manner == Manner::Agent,
-            absent if !matches!(kind, FaultKind::Pause { .. }) => words!("omitted, because it only applies to a `pause`");
+        agent: Flag.or(false),
+            absent if !matches!(kind, FaultType::Pause { .. }) => words!("omitted, because it only applies to a `pause`");
         /// Whether the fault is enabled. A disabled fault stays in the list but has no effect.
         enabled: Flag.or(true);
 
-        let kind = if let FaultKind::Crash { node, .. } = kind { FaultKind::Crash { node, amnesia } } else { kind };
-        let manner = match (clean, power_cut, agent) {
-            (true, ..) => Manner::Clean,
-            (_, true, _) => Manner::PowerCut,
-            (.., true) => Manner::Agent,
-            _ => Manner::Plain,
+        let shutdown = match (clean, power_cut) {
+            (true, _) => Shutdown::Clean,
+            (_, true) => Shutdown::PowerLoss,
+            _ => Shutdown::Killed,
         };
+        let kind = if let FaultType::Crash { node, .. } = kind { FaultType::Crash { node, amnesia, shutdown } } else { kind };
     }
     schema(fault) => for shape in fault["oneOf"].as_array_mut().into_iter().flatten() {
         let Some(fields) = shape["properties"].as_object_mut() else { continue };
@@ -60,24 +85,25 @@ object! {
 
 variants! {
     /// The kind of a fault, and the nodes or links that it hits.
-    pub(in crate::scenario) struct Breakage: FaultKind, |run|
-    [FaultKind::Crash { node: crash, amnesia }] said text!("a crash") => {
+    pub(in crate::scenario) struct Breakage: FaultType, |run|
+    [FaultType::Crash { node: crash, amnesia, shutdown }] said text!("a crash") => {
         /// Crashes this node, or every node in this site. A crashed node loses all state that is not on disk,
         /// and restarts when the fault ends.
         crash: NodeOrSite;
-        // Documents have it after the window, so `FaultForm` reads it.
+        // Documents have these after the window, so `FaultForm` reads them.
         let amnesia = false;
+        let shutdown = Shutdown::Killed;
     }
-    [FaultKind::Pause { node: pause }] said text!("a pause") => {
+    [FaultType::Pause { node: pause }] said text!("a pause") => {
         /// Pauses this node, or every node in this site. A paused node keeps its state and resumes when the
         /// fault ends.
         pause: NodeOrSite;
     }
-    [FaultKind::Partition { groups: partition }] said text!("a partition") => {
+    [FaultType::Partition { groups: partition }] said text!("a partition") => {
         /// Partitions the network into these groups of nodes. Any unlisted nodes form one additional group.
         partition: Groups;
     }
-    [FaultKind::Cut { from, to }] said text!("a link failure") => {
+    [FaultType::Cut { from, to }] said text!("a link failure") => {
         /// Drops all messages in one direction.
         cut {
             /// The senders. Defaults to all nodes.
@@ -86,7 +112,7 @@ variants! {
             to: some_or_all(run);
         }
     }
-    [FaultKind::Slow { from, to, extra: by }] said text!("a link slowdown") => {
+    [FaultType::Slow { from, to, extra: by }] said text!("a link slowdown") => {
         /// Delays messages.
         slow {
             /// The senders. Defaults to all nodes.
@@ -97,11 +123,11 @@ variants! {
             by: Law;
         }
     }
-    [FaultKind::Loss { ppm: loss }] said text!("message loss") => {
+    [FaultType::Loss { ppm: loss }] said text!("message loss") => {
         /// The fraction of messages lost on every link.
         loss: Share;
     }
-    [FaultKind::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
+    [FaultType::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
         /// Makes clocks jump. The jump is reversed when the fault ends.
         jump {
             /// The nodes whose clocks jump. Defaults to all nodes.
@@ -110,6 +136,7 @@ variants! {
             by: Whole(-JUMP_MAX as i32, JUMP_MAX as i32);
         }
     }
+    else FaultType::AgentPause { .. } => unreachable!("`WrittenFault` has a flag instead");
 }
 
 fn some_or_all(run: &Scenario) -> Or<Nodes> {
@@ -117,28 +144,30 @@ fn some_or_all(run: &Scenario) -> Or<Nodes> {
 }
 
 /// Makes a clean stop a plain crash if its node also crashes at that time: it has no time to stop.
-fn preempt_stops(faults: &mut [FaultEntry]) {
-    let crash = |entry: &FaultEntry| {
-        matches!(entry.fault.kind, FaultKind::Crash { .. }).then(|| (entry.victim(), entry.fault.from))
+fn preempt_stops(faults: &mut [FaultSpec]) {
+    let crash = |entry: &FaultSpec| {
+        matches!(entry.kind, FaultType::Crash { .. }).then(|| (entry.kind.node(), entry.from))
     };
     for place in 0..faults.len() {
-        let preempts = |other: &FaultEntry| {
-            other.enabled && other.manner != Manner::Clean && crash(other) == crash(&faults[place])
+        let preempts = |other: &FaultSpec| {
+            other.enabled
+                && other.kind.shutdown() != Some(Shutdown::Clean)
+                && crash(other) == crash(&faults[place])
         };
-        if faults[place].manner == Manner::Clean && faults.iter().any(preempts) {
-            faults[place].manner = Manner::Plain;
+        if faults[place].kind.shutdown() == Some(Shutdown::Clean) && faults.iter().any(preempts) {
+            faults[place].kind.simplify();
         }
     }
 }
 
 forms! {
     /// A list of faults.
-    pub(in crate::scenario) struct FaultList: Vec<FaultEntry> {
+    pub(in crate::scenario) struct FaultList: Vec<FaultSpec> {
         read(place, run) => {
             let mut faults = Vec::new();
-            for entry in WRITTEN.read(place, run)? {
-                match entry.victim() {
-                    Some(id) => stands_for(id, &run.sites).iter().for_each(|node| faults.push(entry.hitting(node))),
+            for entry in WRITTEN.read(place, run)?.into_iter().map(WrittenFault::into_spec) {
+                match entry.kind.node() {
+                    Some(id) => stands_for(id, &run.sites).iter().for_each(|node| faults.push(entry.with_kind(entry.kind.with_node(node)))),
                     None => faults.push(entry),
                 }
             }
@@ -152,8 +181,8 @@ forms! {
             let (mut items, mut rest) = (Vec::new(), faults.as_slice());
             while let Some(first) = rest.first() {
                 let count = run.of_one_site(rest);
-                let site = first.victim().filter(|_| count > 1).map(|node| first.hitting(of_site(node)));
-                items.push(FaultForm.write(site.as_ref().unwrap_or(first), run));
+                let site = first.kind.node().filter(|_| count > 1).map(|node| first.with_kind(first.kind.with_node(of_site(node))));
+                items.push(FaultForm.write(&WrittenFault::new(site.unwrap_or_else(|| first.clone())), run));
                 rest = &rest[count..];
             }
             Json::List(items)
@@ -188,17 +217,8 @@ pub(in crate::scenario) fn said(name: &str) -> Words {
 }
 
 /// Whether the fault hits `node` itself or one of its links, in a cluster of `nodes` nodes.
-pub(in crate::scenario) fn hits(kind: &FaultKind, node: NodeId, nodes: usize) -> bool {
-    match kind {
-        FaultKind::Crash { node: own, .. } | FaultKind::Pause { node: own } => *own == node,
-        FaultKind::Partition { groups } => {
-            let grouped = groups.iter().fold(NodeSet::EMPTY, |all, group| all.or(*group));
-            let rest = NodeSet::full(nodes).minus(grouped);
-            let own = groups.iter().find(|group| group.contains(node)).copied().unwrap_or(rest);
-            own.len() < nodes
-        }
-        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => from.or(*to).contains(node),
-        FaultKind::Loss { .. } => true,
-        FaultKind::Jump { nodes, .. } => nodes.contains(node),
-    }
+pub(in crate::scenario) fn hits(kind: &FaultType, node: NodeId, nodes: usize) -> bool {
+    let FaultType::Partition { groups } = kind else { return kind.affected_nodes(nodes).contains(node) };
+    let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
+    groups.iter().find(|group| group.contains(node)).unwrap_or(&rest).len() < nodes
 }

@@ -3,9 +3,8 @@
 use super::{Beat, Cue, Task};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::scenario::format::document::READERS;
-use crate::scenario::format::fault;
 use crate::scenario::{Census, Claim, Faults, Scenario, What};
-use crate::sim::{Cluster, Detail, FaultKind, Kind, Record};
+use crate::sim::{Cluster, Detail, Kind, Record};
 
 /// The moment at which a beat is told in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,16 +140,8 @@ impl Beat {
 fn of_note(record: &Record, run: &dyn Cluster, least: Notice) -> Option<(u8, What)> {
     let (detail, node) = (record.detail(), Some(record.node));
     if let Detail::Fault { which, opens: true } = detail {
-        let fault = &run.plan().faults.get(which)?.kind;
-        let node = match fault {
-            FaultKind::Crash { node, .. } | FaultKind::Pause { node } => Some(*node),
-            FaultKind::Partition { .. }
-            | FaultKind::Cut { .. }
-            | FaultKind::Slow { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => None,
-        };
-        Some((3, What::Fault { which: Faults::Kind(fault::Breakage::tag(fault)), node }))
+        let fault = &run.faults().get(which)?.kind;
+        Some((3, What::Fault { which: Faults::Kind(fault.name()), node: fault.node() }))
     } else if let Detail::Return { request, .. } = detail {
         Some((2, What::Answered { client: Some(request.client), node }))
     } else if let Detail::Role { role, leads: true, .. } = detail {

@@ -136,7 +136,7 @@ impl Session {
         self.playback.playing &= !self.is_presented;
         self.detour.iter_mut().for_each(|detour| detour.since = detour.since.min(now));
         let forgotten = changed(&edited, Some(self.focus), false, |scenario| {
-            let (faults, actions) = (scenario.fault_entries(), scenario.interventions.clone());
+            let (faults, actions) = (scenario.fault_specs(), scenario.interventions.clone());
             scenario.forget_after(now);
             scenario.interventions.retain(|action| !self.is_about_later_message(action));
             // An embed's author may have fixed either of them.

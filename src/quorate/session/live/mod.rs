@@ -98,11 +98,9 @@ impl Live {
     /// A scenario as a what-if compares it. The result must not depend on repairs that the playhead has not reached.
     fn compared(&self, scenario: &Scenario) -> Rc<Scenario> {
         let mut compared = self.until_now(scenario);
-        let of_fork =
-            compared.beside.iter_mut().flat_map(|beside| &mut beside.fork).flat_map(|fork| &mut fork.faults);
-        for planned in compared.faults.iter_mut().chain(of_fork) {
-            planned.fault.until.take_if(|until| *until > self.reached);
-        }
+        compared.edit_faults_of_both_runs(|faults| {
+            faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > self.reached));
+        });
         Rc::new(compared)
     }
 

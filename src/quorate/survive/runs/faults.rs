@@ -1,8 +1,7 @@
 //! Translates the steps of a row into the faults of its run.
 
-use crate::model::{Manner, NodeId, NodeSet, Span, Time};
-use crate::scenario::FaultEntry;
-use crate::sim::{Fault, FaultKind};
+use crate::model::{NodeId, NodeSet, Span, Time};
+use crate::sim::{FaultSpec, FaultType, Shutdown};
 use crate::survive::model::damage::Damage;
 use crate::survive::model::{Cluster, Loss, Step};
 use crate::survive::simulation::{Cast, LAG, MergedController, NEAR, SETTLE};
@@ -26,37 +25,39 @@ impl Cluster {
 
     /// The faults of some steps. A node that is not running is down from the start. Just before the first step,
     /// nothing that the `holders` send reaches another copy.
-    pub(super) fn faults(&self, steps: &[Step], holders: &[usize], cast: &Cast) -> Vec<FaultEntry> {
-        let mut faults: Vec<_> =
-            cast.setup.iter().map(|own| FaultEntry::new(own.clone(), Manner::Plain)).collect();
+    pub(super) fn faults(&self, steps: &[Step], holders: &[usize], cast: &Cast) -> Vec<FaultSpec> {
+        let mut faults = cast.setup.clone();
         let mut down = NodeSet::EMPTY;
         let (at, holding) = (|time: u64| Time(time * self.pace()), cast.ids(holders));
         if self.lags(steps, holders) {
             let to = cast.such(&|node| !self.system.fails_over() || !self.nodes[node].arbiter).minus(holding);
             let (from, until) = (at(SETTLE.0 - LAG.0), Some(at(SETTLE.0 + 2 * NEAR.0)));
-            faults.push(plain(FaultKind::Cut { from: holding, to }, from, until));
+            faults.push(FaultSpec::new(FaultType::Cut { from: holding, to }, from, until));
         }
-        let mut crash = |nodes: NodeSet, from, manner, faults: &mut Vec<FaultEntry>| {
+        let mut crash = |nodes: NodeSet, from, shutdown, faults: &mut Vec<FaultSpec>| {
             for node in nodes.minus(down).iter() {
                 // Cassandra's write is gone when the nodes that had it are replaced by empty ones.
                 let amnesia = self.system.has_token_ring() && holding.contains(node);
-                let (kind, until) = (FaultKind::Crash { node, amnesia }, amnesia.then(|| at(2 * SETTLE.0)));
-                faults.push(FaultEntry::new(Fault { kind, from, until }, manner));
+                let (kind, until) =
+                    (FaultType::Crash { node, amnesia, shutdown }, amnesia.then(|| at(2 * SETTLE.0)));
+                faults.push(FaultSpec::new(kind, from, until));
             }
             down = down.or(nodes);
         };
         for node in (0..self.nodes.len()).filter(|node| !self.nodes[*node].started) {
-            crash(cast.ids(&[node]), Time(0), Manner::Plain, &mut faults);
+            crash(cast.ids(&[node]), Time(0), Shutdown::Killed, &mut faults);
         }
         for (number, step) in (1..).zip(steps) {
-            let manner = if step.clean { self.system.descriptor().model.shutdown } else { Manner::Plain };
+            let shutdown =
+                if step.clean { self.system.descriptor().model.shutdown } else { Shutdown::Killed };
             // A crashed leader's last messages arrive before the links fail. Otherwise, its last entry could exist only
             // on a voter that cannot lead, from which no node in the model would fetch it.
             let has_crashes = step.losses.iter().any(|loss| !loss.is_cut());
             let from = at(number * SETTLE.0 + u64::from(has_crashes) * 2 * NEAR.0);
             for loss in &step.losses {
-                crash(cast.ids(&self.hit(*loss)), at(number * SETTLE.0), manner, &mut faults);
-                faults.extend(self.cuts(*loss, cast).into_iter().map(|kind| plain(kind, from, None)));
+                crash(cast.ids(&self.hit(*loss)), at(number * SETTLE.0), shutdown, &mut faults);
+                faults
+                    .extend(self.cuts(*loss, cast).into_iter().map(|kind| FaultSpec::new(kind, from, None)));
             }
         }
         faults.extend(self.controller_faults(steps, cast));
@@ -64,7 +65,7 @@ impl Cluster {
     }
 
     /// The network faults of a loss.
-    fn cuts(&self, loss: Loss, cast: &Cast) -> Vec<FaultKind> {
+    fn cuts(&self, loss: Loss, cast: &Cast) -> Vec<FaultType> {
         match loss {
             Loss::Isolation(node) if self.system.fails_over() => {
                 let island = self.lost_with(node);
@@ -75,7 +76,7 @@ impl Cluster {
                     group.insert(NodeId::at(cast.nodes.len()));
                 }
                 let splits = (1..cast.size()).contains(&group.len());
-                if splits { vec![FaultKind::Partition { groups: vec![group] }] } else { Vec::new() }
+                if splits { vec![FaultType::Partition { groups: vec![group] }] } else { Vec::new() }
             }
             Loss::Link(one, other) => {
                 let at = |site| cast.such(&|node| self.nodes[node].site == Some(site));
@@ -86,7 +87,7 @@ impl Cluster {
     }
 
     /// Cuts a merged controller off from the servers that cannot use it, and crashes it when its quorum is lost.
-    fn controller_faults(&self, steps: &[Step], cast: &Cast) -> Vec<FaultEntry> {
+    fn controller_faults(&self, steps: &[Step], cast: &Cast) -> Vec<FaultSpec> {
         let Some(MergedController { cut_off }) = &cast.controller else { return Vec::new() };
         let (node, mut faults) = (NodeId::at(cast.nodes.len()), Vec::new());
         let at = |count: usize| Time(count as u64 * SETTLE.0 * self.pace());
@@ -95,23 +96,19 @@ impl Cluster {
             let servers = servers.minus(cast.ids(&Damage::of(&steps[..count]).isolated));
             let (from, until) = (at(count), (count < steps.len()).then(|| at(count + 1)));
             let cuts = both_ways(servers, NodeSet::only(node));
-            faults.extend(cuts.into_iter().map(|kind| plain(kind, from, until)));
+            faults.extend(cuts.into_iter().map(|kind| FaultSpec::new(kind, from, until)));
         }
         if cut_off.len() <= steps.len() {
             let from = at(cut_off.len()).max(Time(STARTUP.0 * self.pace()));
-            faults.push(plain(FaultKind::Crash { node, amnesia: false }, from, None));
+            faults.push(FaultSpec::new(FaultType::crash(node), from, None));
         }
         faults
     }
 }
 
-fn plain(kind: FaultKind, from: Time, until: Option<Time>) -> FaultEntry {
-    FaultEntry::new(Fault { kind, from, until }, Manner::Plain)
-}
-
-fn both_ways(one: NodeSet, other: NodeSet) -> Vec<FaultKind> {
+fn both_ways(one: NodeSet, other: NodeSet) -> Vec<FaultType> {
     if one.is_empty() || other.is_empty() {
         return Vec::new();
     }
-    vec![FaultKind::Cut { from: one, to: other }, FaultKind::Cut { from: other, to: one }]
+    vec![FaultType::Cut { from: one, to: other }, FaultType::Cut { from: other, to: one }]
 }

@@ -126,8 +126,7 @@ impl Cluster {
         let cast = Cast { nodes, ..own };
         has_same_nodes
             && row.leader.zip(run.leader).is_none_or(|(node, leader)| cast.id(node) == Some(leader))
-            && self.faults(&row.steps, &self.sole_holders(&row.steps, row.leader), &cast)
-                == run.fault_entries()
+            && self.faults(&row.steps, &self.sole_holders(&row.steps, row.leader), &cast) == run.fault_specs()
     }
 
     fn cast(&self, steps: &[Step], leader: Option<usize>) -> Cast {

@@ -1,7 +1,7 @@
 //! Maps the nodes of a cluster to the nodes of a run.
 
 use crate::model::{NodeId, NodeSet};
-use crate::sim::Fault;
+use crate::sim::FaultSpec;
 use crate::survive::model::Cluster;
 
 /// The nodes that take part in a run.
@@ -11,7 +11,7 @@ pub(in crate::survive) struct Cast {
     /// One more node, with the last ID, if the cluster's store or controller has several members.
     pub controller: Option<MergedController>,
     /// Faults that put the protocol into the state that the cluster describes.
-    pub setup: Vec<Fault>,
+    pub setup: Vec<FaultSpec>,
     /// The fields and options in use that the protocol lacks or only approximates.
     pub gaps: Vec<&'static str>,
 }

@@ -7,9 +7,10 @@ mod cast;
 pub(super) use cast::{Cast, MergedController};
 
 use crate::catalogue;
-use crate::model::{Manner, Rule, Span};
+use crate::model::{Rule, Span};
 use crate::quorum::{Stake, small_weights};
 use crate::scenario::{Refusal, Scenario, Words, words};
+use crate::sim::Shutdown;
 use crate::survive::model::finding::Verdict;
 use crate::survive::model::{Cluster, Loss, Member, Outcome, Step};
 
@@ -33,7 +34,7 @@ pub(super) struct Model {
     /// Whether the real system relays messages around a failed link, which no model does.
     pub relays: bool,
     /// The kind of fault that represents a clean shutdown.
-    pub shutdown: Manner,
+    pub shutdown: Shutdown,
     /// The option relative to which the run's timeouts are scaled.
     pub time_scale: Option<&'static str>,
 }
@@ -45,7 +46,7 @@ impl Model {
             cast: |cluster, _, _| Cast::of((0..cluster.nodes.len()).collect()),
             caveat: |_, _, _| None,
             relays: false,
-            shutdown: Manner::Clean,
+            shutdown: Shutdown::Clean,
             time_scale: None,
         }
     }

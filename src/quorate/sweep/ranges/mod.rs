@@ -12,7 +12,7 @@ mod samples;
 use crate::explain::{self, Fact, configuration_facts, facts};
 use crate::model::{Lang, NodeSet, Time, Tone, said};
 use crate::scenario::{Parameter, Scenario, Words};
-use crate::sim::{Cluster, FaultKind, Kind, Progress, Record};
+use crate::sim::{Cluster, Kind, Progress, Record};
 use crate::verdict::{Outcome, Peak, RunSummary, Service};
 use checkpoints::Checkpoints;
 use samples::{Sample, Samples, shared};
@@ -214,9 +214,10 @@ impl RangeSearch {
             }
             None => relevant.extend(self.range.clone()),
             Some(fault) => {
-                let faults = self.scenario.faults[self.scenario.together(fault)].iter();
+                let faults =
+                    self.scenario.together(fault).filter_map(|index| self.scenario.fault_spec(index));
                 let affected = faults
-                    .fold(NodeSet::EMPTY, |all, one| all.or(affected(&one.fault.kind, run.rule().nodes())));
+                    .fold(NodeSet::EMPTY, |all, one| all.or(one.kind.affected_nodes(run.rule().nodes())));
                 let moved = self
                     .parameter
                     .fault_in(&self.scenario)
@@ -354,16 +355,6 @@ impl RangeSearch {
             Some(_) => said!(lang, "no later request fails"),
             None => said!(lang, "no request fails"),
         }
-    }
-}
-
-/// The nodes whose events a fault can change directly.
-fn affected(kind: &FaultKind, nodes: usize) -> NodeSet {
-    match kind {
-        FaultKind::Crash { node, .. } | FaultKind::Pause { node } => NodeSet::only(*node),
-        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => from.or(*to),
-        FaultKind::Jump { nodes, .. } => *nodes,
-        FaultKind::Partition { .. } | FaultKind::Loss { .. } => NodeSet::full(nodes),
     }
 }
 

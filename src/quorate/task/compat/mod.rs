@@ -28,7 +28,7 @@ impl Varied {
         let mut changed = scenario.clone();
         match self {
             Self::Fault(place) => {
-                changed.set_fault(place, scenario.faults.get(place)?.fault.moved_to(Time(value)));
+                changed.set_fault(place, scenario.fault_spec(place)?.moved_to(Time(value)));
                 changed.faults[scenario.together(place)].iter_mut().for_each(|own| own.enabled = true);
             }
             Self::Weight(node) => {

@@ -15,7 +15,7 @@ pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
     scene.drop_bars();
     // A link between sites needs a grid with room for it, so its latency gives way to a partition.
     let is_parted = !scene.sides.is_empty();
-    let has_room = scene.sites.len() == 2 || words.run.plan().faults.is_empty();
+    let has_room = scene.sites.len() == 2 || words.run.faults().is_empty();
     scene.trunks.retain(|trunk| {
         trunk.is_cut && !trunk.is_walled || trunk.latency.is_some() && has_room && !is_parted
     });

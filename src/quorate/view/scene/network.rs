@@ -3,7 +3,7 @@
 use super::wording::Wording;
 use super::{DETAILED_MAX, rules};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
-use crate::sim::{FaultKind, Frame, Health};
+use crate::sim::{FaultType, Frame, Health};
 
 /// The most links that are drawn.
 const LINKS_MAX: usize = 120;
@@ -119,10 +119,10 @@ pub(super) fn counted(
 /// The links that are cut within a side, those that are slow, and those of the protocol's graph unless it is complete.
 pub(super) fn links(words: &Wording, frame: &Frame, sides: &[Side]) -> Vec<Link> {
     let count = frame.nodes.len();
-    let lasting = words.run.plan().faults.iter().filter(|fault| fault.lasts_at(frame.at));
+    let lasting = words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at));
     let slow: Vec<_> = lasting
         .filter_map(|fault| {
-            if let FaultKind::Slow { from, to, extra } = &fault.kind { Some((from, to, extra)) } else { None }
+            if let FaultType::Slow { from, to, extra } = &fault.kind { Some((from, to, extra)) } else { None }
         })
         .collect();
     let graph: Vec<NodeSet> = frame.nodes.iter().map(|node| words.run.neighbours(node.id)).collect();

@@ -6,8 +6,8 @@ use super::quorums::{Quorum, Quorums};
 use super::wording::{Fill, Tag, Wording};
 use super::{Actor, Scene};
 use crate::model::picture::Card;
-use crate::model::{Command, Index, Inspection, Manner, NodeId, NodeSet, Time, said};
-use crate::sim::{Fault, FaultKind, Frame, Health, Kind, NodeFrame, Sieve};
+use crate::model::{Command, Index, Inspection, NodeId, NodeSet, Time, said};
+use crate::sim::{FaultSpec, FaultType, Frame, Health, Kind, NodeFrame, Sieve};
 use crate::verdict::RunSummary;
 use crate::view::HUES;
 
@@ -162,13 +162,9 @@ fn cause(words: &Wording, frame: &Frame, write: &Write, primary: NodeId) -> Opti
     if write.by != primary {
         return Some(said!(words.lang, "took over after {node}", node = words.names.of(write.by)));
     }
-    let plan = words.run.plan();
-    let is_power_cut = |fault: &Fault| {
-        matches!(fault.kind, FaultKind::Crash { node, .. } if node == primary)
-            && (write.at..=frame.at).contains(&fault.from)
-            && plan.manner(fault) == Manner::PowerCut
-    };
-    plan.faults.iter().any(is_power_cut).then(|| said!(words.lang, "after power failure"))
+    let is_power_cut =
+        |fault: &FaultSpec| fault.kind.cuts_power_of(primary) && (write.at..=frame.at).contains(&fault.from);
+    words.run.faults().iter().any(is_power_cut).then(|| said!(words.lang, "after power failure"))
 }
 
 /// Says that a node has no power, or that its agent is paused.
@@ -178,9 +174,13 @@ fn mark_node(words: &Wording, frame: &Frame, actor: &mut Actor, servers: NodeSet
     if actor.health == Health::Crashed && servers.contains(actor.id) {
         actor.lines.iter_mut().for_each(|line| line.tags.clear());
     }
-    let state = if actor.health == Health::Crashed && suffers(words, frame, actor.id, Manner::PowerCut) {
+    let state = if actor.health == Health::Crashed
+        && active_faults(words, frame).any(|kind| kind.cuts_power_of(actor.id))
+    {
         actor.role.insert(said!(lang, "no power")).clone()
-    } else if actor.health == Health::Up && suffers(words, frame, actor.id, Manner::Agent) {
+    } else if actor.health == Health::Up
+        && active_faults(words, frame).any(|kind| *kind == FaultType::AgentPause { node: actor.id })
+    {
         let paused = said!(lang, "agent paused");
         let tags = || vec![Tag::new(paused.clone(), 0, Fill::Refused)];
         actor.lines.iter_mut().take(1).for_each(|line| line.tags = tags());
@@ -223,7 +223,8 @@ fn has(node: &Inspection, write: &Write) -> bool {
 
 /// The end of a node's log. One that has lost power still shows the state that it had before.
 fn end(words: &Wording, frame: &Frame, node: &NodeFrame) -> Index {
-    let is_cut = node.health == Health::Crashed && suffers(words, frame, node.id, Manner::PowerCut);
+    let is_cut =
+        node.health == Health::Crashed && active_faults(words, frame).any(|kind| kind.cuts_power_of(node.id));
     is_cut.then(|| words.run.card(node.id).flushed).flatten().unwrap_or(Index(node.last))
 }
 
@@ -243,18 +244,16 @@ fn promotable(words: &Wording, frame: &Frame, servers: NodeSet, primary: Option<
         (controllers == 0
             || 2 * willing.len() > controllers && willing.iter().all(|card| willing.len() >= card.quorum))
             && !words.run.card(node.id).bars_itself
-            && !suffers(words, frame, node.id, Manner::Agent)
+            && !active_faults(words, frame).any(|kind| *kind == FaultType::AgentPause { node: node.id })
     };
     let replicas =
         up().filter(|node| servers.contains(node.id) && primary.is_none_or(|primary| primary.id != node.id));
     replicas.filter(is_promotable).map(|node| node.id).collect()
 }
 
-/// Whether a node's crash or pause in this manner lasts now.
-fn suffers(words: &Wording, frame: &Frame, node: NodeId, manner: Manner) -> bool {
-    let plan = words.run.plan();
-    let hits = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node: own, .. } | FaultKind::Pause { node: own } if own == node);
-    plan.faults.iter().any(|fault| fault.lasts_at(frame.at) && hits(fault) && plan.manner(fault) == manner)
+/// Returns the faults that are active in a frame.
+fn active_faults<'a>(words: &'a Wording, frame: &'a Frame) -> impl Iterator<Item = &'a FaultType> {
+    words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at)).map(|fault| &fault.kind)
 }
 
 /// Fills the entries that were acknowledged, and makes those red that will be lost.

@@ -2,8 +2,8 @@
 
 use super::steps::Builder;
 use super::{Band, Colour, Mark, MarkKind, Note, Order};
-use crate::model::{Manner, NodeId, said};
-use crate::sim::{Detail, Fault, FaultKind, Kind, Record, Sieve};
+use crate::model::{NodeId, said};
+use crate::sim::{Detail, FaultSpec, FaultType, Kind, Record, Sieve};
 use crate::view::names;
 
 impl Builder<'_> {
@@ -45,10 +45,9 @@ impl Builder<'_> {
 
     fn fault_mark(&self, record: &Record, fault: Option<usize>) -> Mark {
         let lang = self.words.lang;
-        let plan = self.words.run.plan();
         let is_power_cut = fault
-            .and_then(|fault| plan.faults.get(fault))
-            .is_some_and(|own| plan.manner(own) == Manner::PowerCut);
+            .and_then(|fault| self.words.run.faults().get(fault))
+            .is_some_and(|own| own.kind.cuts_power_of(record.node));
         let text = if is_power_cut {
             said!(lang, "no power")
         } else if let Detail::Crash { amnesia } = record.detail() {
@@ -71,14 +70,14 @@ impl Builder<'_> {
     }
 
     pub(super) fn on_health(&mut self, place: usize, record: &Record) {
-        let holds = |fault: &Fault| {
+        let holds = |fault: &FaultSpec| {
             let is_now = fault.from <= record.at() && fault.until.is_none_or(|until| record.at() < until);
-            is_now && fault.kind == FaultKind::Pause { node: record.node }
+            is_now && fault.kind == FaultType::Pause { node: record.node }
         };
         // A node that restarts during a pause does nothing until that ends.
         if record.kind == Kind::Boot
             && self.stopped.contains(record.node)
-            && self.words.run.plan().faults.iter().any(holds)
+            && self.words.run.faults().iter().any(holds)
         {
             return;
         }

@@ -68,7 +68,7 @@ impl Diagram {
         };
         let record = |step: usize| self.steps[step].record;
         // If nothing disturbs a run, its point is how it comes to a decision.
-        let is_calm = run.plan().faults.is_empty() && run.plan().interventions.is_empty();
+        let is_calm = run.faults().is_empty() && run.plan().interventions.is_empty();
         let decision = if is_calm && run.violations().is_empty() { OUTCOME } else { DECISION };
         for (index, step) in self.steps.iter().enumerate() {
             let decides = !has_decided

@@ -8,7 +8,7 @@ use super::words::Texts;
 use super::{Colour, Diagram, Divider, Note, NotePlace, Order, Scope, Step, StoryNote};
 use crate::model::{Fact, NodeId, NodeSet, RequestId, Span, Time, said};
 use crate::rounds::{Part, RoundResult, Rounds};
-use crate::sim::{Detail, Fault, FaultKind, Kind, Loss, Record, Sieve, Trace};
+use crate::sim::{Detail, FaultSpec, FaultType, Kind, Loss, Record, Sieve, Trace};
 use crate::view::names;
 use crate::view::scene::wording::Wording;
 use std::collections::BTreeMap;
@@ -353,10 +353,10 @@ impl<'a> Builder<'a> {
         } else if let Detail::Role { role, epoch, leads } = detail {
             self.on_role(place, record.node, (role, epoch, leads));
         } else if let Detail::Fault { which, opens } = detail {
-            let Some(fault) = self.words.run.plan().faults.get(which) else { return };
+            let Some(fault) = self.words.run.faults().get(which) else { return };
             if !self.is_shown_by_marks(fault) {
-                let is_partition = matches!(fault.kind, FaultKind::Partition { .. });
-                let fault = self.words.names.apply(&names::fault(&fault.kind, self.roles.len(), lang));
+                let is_partition = matches!(fault.kind, FaultType::Partition { .. });
+                let fault = self.words.names.apply(&names::fault_label(&fault.kind, self.roles.len(), lang));
                 let text = match (opens, is_partition) {
                     (true, _) => fault,
                     (false, true) => said!(lang, "the partition heals"),
@@ -386,9 +386,9 @@ impl<'a> Builder<'a> {
     }
 
     /// Whether the marks on the lanes show a fault, so that it needs no divider.
-    fn is_shown_by_marks(&self, fault: &Fault) -> bool {
-        let FaultKind::Cut { from, .. } = fault.kind else {
-            return matches!(fault.kind, FaultKind::Crash { .. } | FaultKind::Pause { .. });
+    fn is_shown_by_marks(&self, fault: &FaultSpec) -> bool {
+        let FaultType::Cut { from, .. } = fault.kind else {
+            return fault.kind.stops_node() || fault.kind.is_pause();
         };
         let drawn = self.all.messages.iter().zip(&self.selection.messages).filter(|(_, is_drawn)| **is_drawn);
         let mut cut =

@@ -5,12 +5,12 @@
 use super::{Event, Router};
 use crate::cli::Failure;
 use crate::cli::exec::node::Node;
-use crate::model::{Manner, NodeId};
-use crate::sim::FaultKind;
+use crate::model::NodeId;
+use crate::sim::{FaultType, Shutdown};
 
 impl Router<'_> {
     pub(super) fn schedule_faults(&mut self) {
-        for (index, fault) in (0..).zip(&self.conditions.plan.faults) {
+        for (index, fault) in (0..).zip(self.conditions.plan.fault_specs()) {
             for (at, opens) in [(Some(fault.from), true), (fault.until, false)] {
                 if let Some(at) = at.filter(|at| *at < self.conditions.end) {
                     self.faults_ahead += 1;
@@ -34,15 +34,10 @@ impl Router<'_> {
         if sides != before {
             self.recorder.partition(self.now(), &sides);
         }
-        let plan = &self.conditions.plan;
-        let fault = &plan.faults[usize::from(index)];
-        if opens && let FaultKind::Crash { node: id, amnesia } = fault.kind {
+        let fault = &self.network.faults[usize::from(index)];
+        if opens && let FaultType::Crash { node: id, amnesia, shutdown } = fault.kind {
             // As in the simulator, a paused node cannot shut down.
-            match self
-                .nodes
-                .get_mut(&id)
-                .filter(|node| plan.manner(fault) == Manner::Clean && !node.is_paused)
-            {
+            match self.nodes.get_mut(&id).filter(|node| shutdown == Shutdown::Clean && !node.is_paused) {
                 Some(node) => node.shut_down(amnesia),
                 None => self.kill(id, amnesia)?,
             }
@@ -89,7 +84,7 @@ impl Router<'_> {
     }
 
     fn maybe_restart(&mut self, id: NodeId) -> Result<(), Failure> {
-        let is_down = self.network.weather.holds(&self.conditions.plan.faults, id, true);
+        let is_down = self.network.weather.is_crashed(id);
         if !is_down && !self.nodes.contains_key(&id) {
             self.recorder.health(self.now(), "restart", id);
             self.launch(id)?;
@@ -98,7 +93,7 @@ impl Router<'_> {
     }
 
     fn maybe_pause_or_resume(&mut self, id: NodeId) {
-        let is_paused = self.network.weather.holds(&self.conditions.plan.faults, id, false);
+        let is_paused = self.network.weather.is_paused(id);
         if let Some(node) =
             self.nodes.get_mut(&id).filter(|node| node.is_paused != is_paused && !node.is_stopping())
         {

@@ -13,7 +13,7 @@ use crate::model::picture::Body;
 use crate::model::{Lang, NodeSet, Span, Time, said};
 use crate::rounds::Rounds;
 use crate::scenario::{Scenario, Words};
-use crate::sim::{Cluster, FaultKind, Intervention, Kind};
+use crate::sim::{Cluster, FaultType, Intervention, Kind};
 use crate::view::scene::geometry::Point;
 use crate::view::scene::wording::Wording;
 use crate::view::sequence::excerpts::{self, Feature};
@@ -106,7 +106,7 @@ impl SequenceFigure {
             hide: if excerpt.hide.is_empty() { internal_messages(&words) } else { excerpt.hide.to_owned() },
             notes,
             has_slow_links: scenario.sites.len() > 1
-                || run.plan().faults.iter().any(|fault| matches!(fault.kind, FaultKind::Slow { .. })),
+                || run.faults().iter().any(|fault| matches!(fault.kind, FaultType::Slow { .. })),
             requested: Vec::new(),
             outline: None,
             times: Vec::new(),
@@ -120,7 +120,7 @@ impl SequenceFigure {
             steps[*step].is_quiet || *step > 0 && steps[step - 1].divider == Some(Divider::Cut)
         };
         // The cluster's start is left out if it is over before anything that the writer has staged.
-        let faults = run.plan().faults.iter().map(|fault| fault.from).filter(|from| *from > Time(0));
+        let faults = run.faults().iter().map(|fault| fault.from).filter(|from| *from > Time(0));
         let call = trace.of_kind(Kind::Call).next().map(|(_, call)| call.at());
         let actions =
             scenario.interventions.iter().filter(|action| !matches!(action, Intervention::PutOff { .. }));

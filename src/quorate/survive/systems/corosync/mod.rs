@@ -10,8 +10,8 @@ mod run;
 mod settings;
 
 use super::Descriptor;
-use crate::model::Manner;
 use crate::quorum::Stake;
+use crate::sim::Shutdown;
 use crate::survive::input::{Format, Sign};
 use crate::survive::model::options::option;
 use crate::survive::model::profile::{Arbiters, Design, Profile, Service};
@@ -61,7 +61,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     deployment: super::Deployment { keywords: &["corosync"], commands: &["corosync-quorumtool -s"] },
     model: Model {
         // corosync does not lower its expected votes for a node that leaves.
-        shutdown: Manner::Plain,
+        shutdown: Shutdown::Killed,
         ..Model::new(run::of)
     },
 };

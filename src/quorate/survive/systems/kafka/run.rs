@@ -5,7 +5,7 @@ use super::topic::weakest_partition;
 use crate::model::SettingValue::{Number, Switch};
 use crate::model::{NodeId, Time};
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::{Fault, FaultKind};
+use crate::sim::{FaultSpec, FaultType};
 use crate::survive::model::damage::Damage;
 use crate::survive::model::{Cluster, Step};
 use crate::survive::simulation::{Cast, reason};
@@ -62,11 +62,7 @@ pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast 
         let lagging = cast.such(&|node| nodes.contains(&node) && cluster.nodes[node].started).minus(in_sync);
         if !lagging.is_empty() {
             // Their fetch requests are lost, so they leave the ISR before the first step.
-            cast.setup.push(Fault {
-                kind: FaultKind::Cut { from: lagging, to: in_sync },
-                from: Time(0),
-                until: None,
-            });
+            cast.setup.push(FaultSpec::new(FaultType::Cut { from: lagging, to: in_sync }, Time(0), None));
             cast.gaps.push("lagging");
         }
     }

@@ -8,7 +8,7 @@ use super::standbys::StandbyNames;
 use crate::model::SettingValue::Switch;
 use crate::model::{Span, Time};
 use crate::scenario::{Scenario, Words};
-use crate::sim::{Fault, FaultKind};
+use crate::sim::{FaultSpec, FaultType};
 use crate::survive::model::{Cluster, Member, Step};
 use crate::survive::simulation::{Cast, priorities, reason};
 use crate::survive::systems::failover::run::{choice, ms};
@@ -72,7 +72,7 @@ pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast 
     if patroni.mode == "on" && any(&|node| node.sync) && !others.is_empty() {
         // The other standbys connect late, so that the primary chooses the one that the cluster names.
         let until = Some(Time(HEAD_START.0 * cluster.pace()));
-        cast.setup.push(Fault { kind: FaultKind::Cut { from: others, to: primary }, from: Time(0), until });
+        cast.setup.push(FaultSpec::new(FaultType::Cut { from: others, to: primary }, Time(0), until));
     }
     cast.gaps = gaps.into_iter().filter_map(|(name, is_used)| is_used.then_some(name)).collect();
     cast

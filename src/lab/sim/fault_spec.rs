@@ -1,0 +1,240 @@
+//! The type that describes a fault, and the properties in which the kinds of faults differ.
+
+use super::delay::Delay;
+use crate::model::{NodeId, NodeSet, Time};
+
+/// A fault and the interval in which it is active.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct FaultSpec {
+    /// The kind of fault, with its parameters.
+    pub kind: FaultType,
+    /// The start time.
+    pub from: Time,
+    /// The end time, or `None` if the fault is permanent.
+    pub until: Option<Time>,
+    /// Whether the fault takes effect. Scenarios keep disabled faults, but runs omit them.
+    pub enabled: bool,
+}
+
+impl FaultSpec {
+    /// Creates an enabled fault.
+    #[must_use]
+    pub const fn new(kind: FaultType, from: Time, until: Option<Time>) -> Self {
+        Self { kind, from, until, enabled: true }
+    }
+
+    /// Returns a copy with a different kind.
+    #[must_use]
+    pub const fn with_kind(&self, kind: FaultType) -> Self {
+        Self { kind, ..*self }
+    }
+
+    /// Returns a copy with a different start time and the same end time.
+    #[must_use]
+    pub fn with_start(&self, from: Time) -> Self {
+        Self { from, ..self.clone() }
+    }
+
+    /// Returns a copy with a different end time.
+    #[must_use]
+    pub fn with_end(&self, until: Option<Time>) -> Self {
+        Self { until, ..self.clone() }
+    }
+
+    /// Returns a copy with a different start time and the same duration.
+    #[must_use]
+    pub fn moved_to(&self, from: Time) -> Self {
+        Self { from, ..self.with_end(self.until.map(|until| from + (until - self.from))) }
+    }
+
+    /// Returns whether the fault has started and not yet ended at time `at`.
+    #[must_use]
+    pub fn lasts_at(&self, at: Time) -> bool {
+        self.from <= at && self.until.is_none_or(|until| at < until)
+    }
+}
+
+/// How a node goes down in a crash.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shutdown {
+    /// The process is killed, but the operating system keeps running.
+    Killed,
+    /// The node finishes its writes, and notifies the other nodes if its protocol supports that.
+    Clean,
+    /// The machine loses power. Unflushed writes are lost, and no connection is closed.
+    PowerLoss,
+}
+
+/// The kinds of faults. Prefer the methods to an exhaustive `match`, so that adding a kind changes few files.
+#[derive(Clone, Debug, PartialEq)]
+pub enum FaultType {
+    /// A node stops, loses all state that is not on disk, and restarts when the fault ends.
+    Crash {
+        /// The node that crashes.
+        node: NodeId,
+        /// Whether it also loses the data on its disk.
+        amnesia: bool,
+        /// How it goes down.
+        shutdown: Shutdown,
+    },
+    /// A node is suspended and keeps its state. Its input is queued until the fault ends.
+    Pause {
+        /// The node that is paused.
+        node: NodeId,
+    },
+    /// A node's failover agent, such as Patroni, is suspended while its database keeps running.
+    AgentPause {
+        /// The node on which the agent runs.
+        node: NodeId,
+    },
+    /// The cluster splits into groups that cannot reach each other. Nodes that are in none of
+    /// these groups form one more.
+    Partition {
+        /// The groups.
+        groups: Vec<NodeSet>,
+    },
+    /// Messages from some nodes to others are lost, in this direction only.
+    Cut {
+        /// The senders.
+        from: NodeSet,
+        /// The recipients.
+        to: NodeSet,
+    },
+    /// Messages from some nodes to others take longer.
+    Slow {
+        /// The senders.
+        from: NodeSet,
+        /// The recipients.
+        to: NodeSet,
+        /// The additional delay.
+        extra: Delay,
+    },
+    /// All links lose messages.
+    Loss {
+        /// The share of messages lost, in parts per million.
+        ppm: u32,
+    },
+    /// The clocks of some nodes jump, and jump back at the end of the window.
+    Jump {
+        /// The nodes.
+        nodes: NodeSet,
+        /// The length of the jump in ms; negative if the clocks are set back.
+        by_ms: i32,
+    },
+}
+
+impl FaultType {
+    /// Creates an ordinary crash: the process is killed, and its disk survives.
+    #[must_use]
+    pub const fn crash(node: NodeId) -> Self {
+        Self::Crash { node, amnesia: false, shutdown: Shutdown::Killed }
+    }
+
+    /// Returns the key that identifies this kind in documents, which is also its CSS class.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Crash { .. } => "crash",
+            Self::Pause { .. } | Self::AgentPause { .. } => "pause",
+            Self::Partition { .. } => "partition",
+            Self::Cut { .. } => "cut",
+            Self::Slow { .. } => "slow",
+            Self::Loss { .. } => "loss",
+            Self::Jump { .. } => "jump",
+        }
+    }
+
+    /// Returns the target of a single-node fault, or `None` for a network or clock fault.
+    #[must_use]
+    pub const fn node(&self) -> Option<NodeId> {
+        match self {
+            Self::Crash { node, .. } | Self::Pause { node } | Self::AgentPause { node } => Some(*node),
+            Self::Partition { .. }
+            | Self::Cut { .. }
+            | Self::Slow { .. }
+            | Self::Loss { .. }
+            | Self::Jump { .. } => None,
+        }
+    }
+
+    /// Returns a copy of a single-node fault that targets `target`. Other faults are copied unchanged.
+    #[must_use]
+    pub fn with_node(&self, target: NodeId) -> Self {
+        let mut kind = self.clone();
+        if let Self::Crash { node, .. } | Self::Pause { node } | Self::AgentPause { node } = &mut kind {
+            *node = target;
+        }
+        kind
+    }
+
+    /// Returns whether the fault keeps its node from running at all.
+    #[must_use]
+    pub const fn stops_node(&self) -> bool {
+        matches!(self, Self::Crash { .. } | Self::Pause { .. })
+    }
+
+    /// Returns whether the fault pauses a node or its agent.
+    #[must_use]
+    pub const fn is_pause(&self) -> bool {
+        matches!(self, Self::Pause { .. } | Self::AgentPause { .. })
+    }
+
+    /// Returns whether the fault drops or delays messages.
+    #[must_use]
+    pub const fn affects_network(&self) -> bool {
+        matches!(self, Self::Partition { .. } | Self::Cut { .. } | Self::Slow { .. } | Self::Loss { .. })
+    }
+
+    /// Returns how the node goes down, or `None` if the fault is not a crash.
+    #[must_use]
+    pub const fn shutdown(&self) -> Option<Shutdown> {
+        if let Self::Crash { shutdown, .. } = self { Some(*shutdown) } else { None }
+    }
+
+    /// Returns whether the fault is a power failure of `node`.
+    #[must_use]
+    pub fn cuts_power_of(&self, node: NodeId) -> bool {
+        self.node() == Some(node) && self.shutdown() == Some(Shutdown::PowerLoss)
+    }
+
+    /// Returns the nodes that are affected directly or through a link, in a cluster of `count` nodes.
+    #[must_use]
+    pub fn affected_nodes(&self, count: usize) -> NodeSet {
+        match self {
+            Self::Crash { node, .. } | Self::Pause { node } | Self::AgentPause { node } => {
+                NodeSet::only(*node)
+            }
+            Self::Cut { from, to } | Self::Slow { from, to, .. } => from.or(*to),
+            Self::Jump { nodes, .. } => *nodes,
+            Self::Partition { .. } | Self::Loss { .. } => NodeSet::full(count),
+        }
+    }
+
+    /// Returns the nodes over whose timeline lanes the fault is drawn, such as the smallest group of a partition.
+    #[must_use]
+    pub fn marked_nodes(&self, count: usize) -> NodeSet {
+        if let Self::Partition { groups } = self {
+            groups.iter().copied().min_by_key(|group| group.len()).unwrap_or_default()
+        } else if let Self::Cut { from, .. } | Self::Slow { from, .. } = self {
+            *from
+        } else {
+            self.affected_nodes(count)
+        }
+    }
+
+    /// Turns a clean shutdown or power failure into an ordinary crash, and an agent pause into a full pause.
+    pub fn simplify(&mut self) {
+        if let Self::Crash { shutdown, .. } = self {
+            *shutdown = Shutdown::Killed;
+        }
+        self.widen_agent_pause();
+    }
+
+    /// Turns an agent pause into a full pause, which is its effect on a protocol without agents.
+    pub fn widen_agent_pause(&mut self) {
+        if let Self::AgentPause { node } = *self {
+            *self = Self::Pause { node };
+        }
+    }
+}
