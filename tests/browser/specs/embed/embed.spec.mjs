@@ -66,7 +66,7 @@ test("an embedded page takes language and colours from its address alone", async
   await open(page, "./?embed&lang=zh&theme=dark#scenario=raft/leader-crash");
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
-  await expect(stage(page)).toContainText("领导者崩溃时，最新的条目还在途中");
+  await expect(stage(page)).toContainText("领导者崩溃时，最新的条目还在复制途中");
 });
 
 test("the lines for other pages are this run", async ({ page, baseURL }) => {

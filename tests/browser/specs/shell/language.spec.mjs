@@ -42,7 +42,7 @@ test("the button translates the page, and the browser remembers", async ({ quora
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
   await expect(page.getByRole("button", { name: "Scenarios" })).toHaveCount(0);
   await expect(page.getByRole("button", { name: "场景" })).toBeVisible();
-  await expect(caption(page)).toContainText("领导者崩溃时，最新的条目还在途中");
+  await expect(caption(page)).toContainText("领导者崩溃时，最新的条目还在复制途中");
   await expect(page).toHaveTitle("领导者在复制途中崩溃 · Quorate");
   expect(await traceOf(page), "the run is the same in every language").toBe(trace);
 
