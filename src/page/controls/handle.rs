@@ -167,25 +167,7 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
     let onfocus = move |_: FocusEvent| take(drag.borrow().is_some());
     let onkeydown = {
         let host = host.clone();
-        move |event: KeyboardEvent| {
-            let moved = match (parameter.fault(), event.shift_key()) {
-                (Some(place), true) => Parameter::End(place),
-                (None, true) => return,
-                (_, false) => parameter,
-            };
-            let Some(is_up) = arrow(&event) else { return };
-            host.suspend(true);
-            // The state is read now, as the result of the last key may not be rendered yet.
-            let Some((value, _)) = state(&host, moved) else { return };
-            event.prevent_default();
-            event.stop_propagation();
-            let step = if parameter.fault().is_some() { KEY_STEP } else { 1 };
-            host.handle(parameter, false);
-            if !shift(&host, moved, (value, if is_up { step } else { -step }), 0, gestures.now()) {
-                at_limit(&host, moved, is_up);
-            }
-            host.suspend(false);
-        }
+        move |event: KeyboardEvent| adjust_by_key(&host, parameter, &gestures, &event)
     };
     let unit = if parameter.fault().is_some() { 1_000 } else { 1 };
     let (value, range) = state(&host, parameter).unwrap_or((0, 0..=0));
@@ -210,4 +192,25 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
             { children }
         </g>
     }
+}
+
+/// Changes a parameter by one step if an arrow key was pressed. With Shift, the key moves the end of a fault.
+fn adjust_by_key(host: &Host, parameter: Parameter, gestures: &Gestures, event: &KeyboardEvent) {
+    let moved = match (parameter.fault(), event.shift_key()) {
+        (Some(place), true) => Parameter::End(place),
+        (None, true) => return,
+        (_, false) => parameter,
+    };
+    let Some(is_up) = arrow(event) else { return };
+    host.suspend(true);
+    // The state is read now, as the result of the last key may not be rendered yet.
+    let Some((value, _)) = state(host, moved) else { return };
+    event.prevent_default();
+    event.stop_propagation();
+    let step = if parameter.fault().is_some() { KEY_STEP } else { 1 };
+    host.handle(parameter, false);
+    if !shift(host, moved, (value, if is_up { step } else { -step }), 0, gestures.now()) {
+        at_limit(host, moved, is_up);
+    }
+    host.suspend(false);
 }

@@ -299,21 +299,7 @@ fn target(props: &FaultCardProps) -> Html {
                 </div>
             }
         }
-        FaultType::Loss { ppm } => {
-            let text = words::percent_ppm(ppm);
-            let slide = Callback::from(move |(value, gesture): (u64, u32)| {
-                set(FaultType::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
-            });
-            html! {
-                <div class="row">
-                    <span class="row-label">{ words::LOSS.get(lang) }</span>
-                    <span class="row-value">{ text.clone() }</span>
-                    <span class="row-control">
-                        <Slider host={props.host.clone()} label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={Scale::Whole { least: 0, most: 100 }} {text} on_change={slide} />
-                    </span>
-                </div>
-            }
-        }
+        FaultType::Loss { ppm } => loss_slider(props, ppm, set),
         FaultType::Jump { nodes, by_ms } => {
             let change = {
                 let set = set.clone();
@@ -337,5 +323,23 @@ fn target(props: &FaultCardProps) -> Html {
             let picker = kind.node().map(|node| node_picker(node, Rc::new(move |node| kind.with_node(node))));
             html! { <div>{ picker }</div> }
         }
+    }
+}
+
+/// Renders the slider for the percentage of messages that a fault drops.
+fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(FaultType, Option<u32>) + 'static) -> Html {
+    let lang = props.lang;
+    let text = words::percent_ppm(ppm);
+    let slide = Callback::from(move |(value, gesture): (u64, u32)| {
+        set(FaultType::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
+    });
+    html! {
+        <div class="row">
+            <span class="row-label">{ words::LOSS.get(lang) }</span>
+            <span class="row-value">{ text.clone() }</span>
+            <span class="row-control">
+                <Slider host={props.host.clone()} label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={Scale::Whole { least: 0, most: 100 }} {text} on_change={slide} />
+            </span>
+        </div>
     }
 }

@@ -86,9 +86,30 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         }
     };
     let tables = figures::use_tables(host, tab == Tab::Logs, lang);
-    let body = match tab {
+    let body = tab_content(tab, panel, has_logs, &tables);
+    html! {
+        <div class="inspector">
+            <div class="tabs" role="tablist" aria-label={words::INSPECTOR.get(lang)} {onkeydown}>
+                { for Tab::ALL.into_iter().map(button) }
+            </div>
+            <div
+                class="tab-panel"
+                id="inspector-panel"
+                role="tabpanel"
+                aria-labelledby={format!("tab-{}", tab.id())}
+                tabindex="0"
+            >
+                { body }
+            </div>
+        </div>
+    }
+}
+
+/// Renders the panel of the selected tab. `tables` holds the predicted and the measured figures.
+fn tab_content(tab: Tab, panel: PanelProps, has_logs: bool, tables: &(Html, Html)) -> Html {
+    match tab {
         Tab::Logs => {
-            let (foretold, measured) = (*tables).clone();
+            let (foretold, measured) = tables.clone();
             html! {
                 <div key="logs" class="stack">
                     if has_logs {
@@ -114,7 +135,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             html! { <div key="checks"><checks::Checks ..panel.clone() /><TryToBreak ..panel /></div> }
         }
         Tab::Clients => html! { <div key="clients"><clients::Clients ..panel /></div> },
-        Tab::Faults if host.read(Session::plays_recording) => {
+        Tab::Faults if panel.host.read(Session::plays_recording) => {
             html! { <div key="recorded"><crate::setup::recording::Faults ..panel /></div> }
         }
         Tab::Faults => html! { <div key="faults"><faults::Faults ..panel /></div> },
@@ -122,22 +143,6 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         Tab::Why => {
             html! { <div key="why" class="stack"><why::Why ..panel.clone() /><checks::Brief ..panel /></div> }
         }
-    };
-    html! {
-        <div class="inspector">
-            <div class="tabs" role="tablist" aria-label={words::INSPECTOR.get(lang)} {onkeydown}>
-                { for Tab::ALL.into_iter().map(button) }
-            </div>
-            <div
-                class="tab-panel"
-                id="inspector-panel"
-                role="tabpanel"
-                aria-labelledby={format!("tab-{}", tab.id())}
-                tabindex="0"
-            >
-                { body }
-            </div>
-        </div>
     }
 }
 

@@ -6,7 +6,7 @@ use crate::host::sliced::{Work, use_sliced};
 use crate::host::{Host, PanelProps};
 use crate::words::{self, say};
 use quorate::check::guarantees::{GUARANTEES, Judging, Lapse, Sessions, Staleness};
-use quorate::model::{Command, Lang, Op, Outcome, Text, Time, Value};
+use quorate::model::{Command, Lang, Op, Outcome, PropertyWord, Text, Time, Value};
 use quorate::session::{Action, Session};
 use quorate::sim::Operation;
 use std::collections::BTreeSet;
@@ -110,41 +110,7 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
     if given.reads.is_empty() {
         return html! { <p class="hint">{ words::NO_READS.get(lang) }</p> };
     }
-    let line = |word: &&'static quorate::model::PropertyWord| {
-        let lapses = || given.lapses.iter().filter(|(_, lapse)| lapse.guarantee.id == word.id);
-        let broken = lapses().filter(|(at, _)| *at <= now).count();
-        let first = lapses().next();
-        let name = word.name.get(lang);
-        let (class, sign, state) = match first {
-            None => ("good", Icon::Check, words::KEPT.get(lang).to_owned()),
-            Some((at, _)) if broken == 0 => {
-                ("later", Icon::Clock, say(words::LAPSES_LATER, lang, &[("at", &words::moment(*at))]))
-            }
-            Some((at, _)) => (
-                "bad",
-                Icon::Cross,
-                say(words::LAPSES, lang, &[("n", &broken.to_string()), ("at", &words::moment(*at))]),
-            ),
-        };
-        let why = first.map(|(at, lapse)| {
-            html! {
-                <div class="witness">
-                    <p>{ host.named(&host.read(|session| lapse.witness.literal_sentence(session.run().literals(), lang))) }</p>
-                    <div>{ go(host, *at, lang, name) }</div>
-                </div>
-            }
-        });
-        html! {
-            <li key={word.id} class={classes!("card", "property", "promise", class)}>
-                <div class="check" title={words::capital(word.statement.get(lang))}>
-                    { icon(sign) }
-                    <b>{ name }</b>
-                    <span class="state">{ state }</span>
-                </div>
-                <div>{ why }</div>
-            </li>
-        }
-    };
+    let line = |word: &&PropertyWord| guarantee_card(host, word, &given, now, lang);
     let seen = || given.reads.iter().filter(|(at, _, _)| *at <= now);
     let stale = || seen().filter(|(_, read, _)| read.versions > 0);
     let (versions, behind) = (
@@ -202,5 +168,42 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
                 </table>
             }
         </section>
+    }
+}
+
+/// Renders the status of one session guarantee at `now`, with the evidence for its first violation.
+fn guarantee_card(host: &Host, word: &PropertyWord, given: &Given, now: Time, lang: Lang) -> Html {
+    let lapses = || given.lapses.iter().filter(|(_, lapse)| lapse.guarantee.id == word.id);
+    let broken = lapses().filter(|(at, _)| *at <= now).count();
+    let first = lapses().next();
+    let name = word.name.get(lang);
+    let (class, sign, state) = match first {
+        None => ("good", Icon::Check, words::KEPT.get(lang).to_owned()),
+        Some((at, _)) if broken == 0 => {
+            ("later", Icon::Clock, say(words::LAPSES_LATER, lang, &[("at", &words::moment(*at))]))
+        }
+        Some((at, _)) => (
+            "bad",
+            Icon::Cross,
+            say(words::LAPSES, lang, &[("n", &broken.to_string()), ("at", &words::moment(*at))]),
+        ),
+    };
+    let why = first.map(|(at, lapse)| {
+        html! {
+            <div class="witness">
+                <p>{ host.named(&host.read(|session| lapse.witness.literal_sentence(session.run().literals(), lang))) }</p>
+                <div>{ go(host, *at, lang, name) }</div>
+            </div>
+        }
+    });
+    html! {
+        <li key={word.id} class={classes!("card", "property", "promise", class)}>
+            <div class="check" title={words::capital(word.statement.get(lang))}>
+                { icon(sign) }
+                <b>{ name }</b>
+                <span class="state">{ state }</span>
+            </div>
+            <div>{ why }</div>
+        </li>
     }
 }

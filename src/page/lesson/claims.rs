@@ -149,29 +149,11 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
         let title = claim.text_at(scenario.0.spec(), &scenario.0.sites).get(lang).to_owned();
         html! { <button key={shown.clone()} class="text-button" type="button" {title} onclick={take}><code>{ shown }</code></button> }
     });
-    let properties = host.read(|session| scenario.0.property_claims(session.run()));
-    let label = lesson::CLAIM_PROPERTY.get(lang);
-    let option = |claim: &Claim| words::capital(claim.text(scenario.0.spec()).get(lang)).into();
-    let options: Vec<AttrValue> =
-        std::iter::once(label.into()).chain(properties.iter().map(option)).collect();
-    let chosen =
-        properties.iter().position(|claim| claim.to_json(&scenario.0) == *typed).map_or(0, |at| at + 1);
-    let on_pick = {
-        let (typed, scenario) = (typed.setter(), scenario.clone());
-        Callback::from(move |option: usize| {
-            if let Some(claim) = option.checked_sub(1).and_then(|option| properties.get(option)) {
-                typed.set(claim.to_json(&scenario.0));
-            }
-        })
-    };
     html! {
         <>
             <p class="hint">{ words::CLAIMS_HELP.get(lang) }</p>
             <ul class="checks claims">{ for lines }</ul>
-            <div class="condition unchosen">
-                <span aria-hidden="true">{ options[chosen].clone() }</span>
-                <Picker {label} options={options.clone()} {chosen} {on_pick} />
-            </div>
+            { property_picker(props, &scenario, &typed) }
             <form class="claim-form" {onsubmit}>
                 <input type="text" class="text-box" aria-label={words::CLAIM_NEW.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={(*typed).clone()} {oninput} />
                 <button class="btn" type="submit" disabled={typed.trim().is_empty()}>
@@ -181,5 +163,31 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
             <p class="trouble" role="status">{ (*complaint).clone() }</p>
             <p class="hint claim-examples">{ words::CLAIM_EXAMPLES.get(lang) }{ for examples }</p>
         </>
+    }
+}
+
+/// Renders a list of claims about the run's properties. Picking one puts its JSON into the text box.
+fn property_picker(props: &PanelProps, scenario: &ByAddress, typed: &UseStateHandle<String>) -> Html {
+    let (host, lang) = (&props.host, props.lang);
+    let properties = host.read(|session| scenario.0.property_claims(session.run()));
+    let label = lesson::CLAIM_PROPERTY.get(lang);
+    let option = |claim: &Claim| words::capital(claim.text(scenario.0.spec()).get(lang)).into();
+    let options: Vec<AttrValue> =
+        std::iter::once(label.into()).chain(properties.iter().map(option)).collect();
+    let chosen =
+        properties.iter().position(|claim| claim.to_json(&scenario.0) == **typed).map_or(0, |at| at + 1);
+    let on_pick = {
+        let (typed, scenario) = (typed.setter(), scenario.clone());
+        Callback::from(move |option: usize| {
+            if let Some(claim) = option.checked_sub(1).and_then(|option| properties.get(option)) {
+                typed.set(claim.to_json(&scenario.0));
+            }
+        })
+    };
+    html! {
+        <div class="condition unchosen">
+            <span aria-hidden="true">{ options[chosen].clone() }</span>
+            <Picker {label} options={options.clone()} {chosen} {on_pick} />
+        </div>
     }
 }

@@ -106,33 +106,8 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
                 open.set((*open != Some(place)).then_some(place));
             })
         };
-        let onkeydown = {
-            let (turn, last) = (turn.clone(), scenario.story.len() - 1);
-            Callback::from(move |event: KeyboardEvent| {
-                if event.key() == "Escape" && !event.is_composing() {
-                    // Moves the focus out of the inputs, so that the keys of the run work again.
-                    dom::focus_soon(HEAD.to_owned());
-                }
-                let to = match event.key().as_str() {
-                    "ArrowUp" => place.checked_sub(1),
-                    "ArrowDown" => Some(place + 1).filter(|to| *to <= last),
-                    _ => None,
-                };
-                if let Some(to) = to.filter(|_| event.alt_key()) {
-                    event.prevent_default();
-                    turn.emit((place, to, HEAD));
-                }
-            })
-        };
-        // The check of a goal, and the reason that a step is not told, come later than its moment.
-        let is_known = findings.troubles.is_some() || (told.is_some() && !matches!(beat.task, Task::Reach(_)));
-        let (class, state) = match findings.trouble(Some(place)) {
-            Some(trouble) => (Some("wrong"), trouble_text(trouble).get(lang).to_owned()),
-            None if whole == Some(Trouble::TooLong) => (None, String::new()),
-            None if is_known => (None, host.read(|session| when(session, told, place, lang))),
-            None if findings.is_computed() => (None, texts::DOUBT_CHECKING.get(lang).to_owned()),
-            None => (None, words::CLAIM_OPEN.get(lang).to_owned()),
-        };
+        let onkeydown = step_key_handler(place, scenario.story.len() - 1, turn.clone());
+        let (class, state) = step_status(props, place, beat);
         let kind = match beat.task {
             Task::Listen => None,
             Task::Answer(_) => Some(texts::STEP_QUESTION.get(lang)),
@@ -159,25 +134,7 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
             </li>
         }
     });
-    let add = |name: Text, step: Step| {
-        let (host, scenario) = (host.clone(), Rc::clone(&scenario));
-        let (open, note) = (open.setter(), note.setter());
-        let goals = scenario.story.iter().filter(|beat| matches!(beat.task, Task::Reach(_))).count();
-        let is_full = scenario.story.len() >= BEATS_MAX || (step == Step::Reach && goals >= GOALS_MAX);
-        let onclick = Callback::from(move |_: MouseEvent| {
-            host.act(Action::Pause);
-            let (place, beat) = host.read(|session| session.new_step(step, lang));
-            let hangs = beat.cue.is_some();
-            let mut story = scenario.story.clone();
-            story.insert(place, beat);
-            host.act(Action::Edit(Edit::Story(story), None));
-            open.set(Some(place));
-            note.set(if hangs { host.read(|session| nearest(session, place, lang)) } else { String::new() });
-            dom::select_soon(SAID.to_owned());
-            dom::after(60, || dom::reveal_from_top(HEAD));
-        });
-        html! { <button key={name.en} class="btn small" type="button" disabled={is_full} {onclick}>{ icon(Icon::Plus) }{ name.get(lang) }</button> }
-    };
+    let add = |name, step| add_step_button(props, name, step, note.setter());
     let here = say(texts::STEP_HERE, lang, &[("at", &words::moment(now))]);
     html! {
         <section class="part" aria-label={texts::STEPS.get(lang)}>
@@ -196,6 +153,65 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
             </div>
         </section>
     }
+}
+
+/// Returns the key handler of a story step. Alt with an arrow key moves the step up or down.
+fn step_key_handler(
+    place: usize,
+    last: usize,
+    swap: Callback<(usize, usize, &'static str)>,
+) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" && !event.is_composing() {
+            // Moves the focus out of the inputs, so that the keys of the run work again.
+            dom::focus_soon(HEAD.to_owned());
+        }
+        let to = match event.key().as_str() {
+            "ArrowUp" => place.checked_sub(1),
+            "ArrowDown" => Some(place + 1).filter(|to| *to <= last),
+            _ => None,
+        };
+        if let Some(to) = to.filter(|_| event.alt_key()) {
+            event.prevent_default();
+            swap.emit((place, to, HEAD));
+        }
+    })
+}
+
+/// Returns the CSS class and the status line of a story step: when it is shown, or what is wrong with it.
+fn step_status(props: &StepsProps, place: usize, beat: &Beat) -> (Option<&'static str>, String) {
+    let (host, lang, findings) = (&props.panel.host, props.panel.lang, &props.findings);
+    let (told, whole) = (findings.told(place), findings.trouble(None));
+    // The check of a goal, and the reason that a step is not told, come later than its moment.
+    let is_known = findings.troubles.is_some() || (told.is_some() && !matches!(beat.task, Task::Reach(_)));
+    match findings.trouble(Some(place)) {
+        Some(trouble) => (Some("wrong"), trouble_text(trouble).get(lang).to_owned()),
+        None if whole == Some(Trouble::TooLong) => (None, String::new()),
+        None if is_known => (None, host.read(|session| when(session, told, place, lang))),
+        None if findings.is_computed() => (None, texts::DOUBT_CHECKING.get(lang).to_owned()),
+        None => (None, words::CLAIM_OPEN.get(lang).to_owned()),
+    }
+}
+
+/// Renders a button that inserts a story step at the playhead and opens it for editing.
+fn add_step_button(props: &StepsProps, name: Text, step: Step, note: UseStateSetter<String>) -> Html {
+    let (host, lang, open) = (props.panel.host.clone(), props.panel.lang, props.open.setter());
+    let scenario = host.read(|session| Rc::clone(session.scenario()));
+    let goals = scenario.story.iter().filter(|beat| matches!(beat.task, Task::Reach(_))).count();
+    let is_full = scenario.story.len() >= BEATS_MAX || (step == Step::Reach && goals >= GOALS_MAX);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        host.act(Action::Pause);
+        let (place, beat) = host.read(|session| session.new_step(step, lang));
+        let hangs = beat.cue.is_some();
+        let mut story = scenario.story.clone();
+        story.insert(place, beat);
+        host.act(Action::Edit(Edit::Story(story), None));
+        open.set(Some(place));
+        note.set(if hangs { host.read(|session| nearest(session, place, lang)) } else { String::new() });
+        dom::select_soon(SAID.to_owned());
+        dom::after(60, || dom::reveal_from_top(HEAD));
+    });
+    html! { <button key={name.en} class="btn small" type="button" disabled={is_full} {onclick}>{ icon(Icon::Plus) }{ name.get(lang) }</button> }
 }
 
 /// The id of the heading of the open step.

@@ -4,7 +4,7 @@ use super::{PartProps, fold};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{NumberBox, Picker, RangeSlider, Scale, Segments, Slider, Toggle};
 use crate::words::{self, say};
-use quorate::model::{NodeId, Span, SpanRange, Time};
+use quorate::model::{NodeId, Span, SpanRange, Text, Time};
 use quorate::scenario::CLIENTS_MAX;
 use quorate::session::{Action, Edit};
 use quorate::sim::{Asks, ClientPlan, Pace};
@@ -54,59 +54,9 @@ fn Client(props: &ClientProps) -> Html {
     let Some(plan) = scenario.clients.get(place) else { return html! { <div /> } };
     let name = props.host.named(&say(words::CLIENT_N, lang, &[("n", &(place + 1).to_string())]));
     let sender = Sender { props: props.clone(), place };
-    let label = |what: quorate::model::Text| format!("{name}: {}", what.get(lang));
-    let line =
-        |what: quorate::model::Text, value: String, control: Html| super::row(what.get(lang), value, control);
-    let amount = |what: quorate::model::Text,
-                  value: u64,
-                  least: u64,
-                  most: u64,
-                  unit: &str,
-                  set: fn(&mut ClientPlan, u64)| {
-        let sender = sender.clone();
-        let text = format!("{value}{unit}");
-        line(
-            what,
-            text.clone(),
-            html! {
-                <Slider host={props.host.clone()} label={label(what)} {value} scale={Scale::Whole { least, most }} {text}
-                    on_change={Callback::from(move |(value, gesture)| sender.change(Some(gesture), |plan| set(plan, value)))} />
-            },
-        )
-    };
-    let times = |what: quorate::model::Text, range: SpanRange, set: fn(&mut ClientPlan, SpanRange)| {
-        let sender = sender.clone();
-        let (low, high) = (range.least.0, range.most.0);
-        line(
-            what,
-            words::span_range(low, high),
-            html! {
-                <RangeSlider
-                    host={props.host.clone()}
-                    low_label={say(words::SHORTEST, lang, &[("what", &label(what))])}
-                    high_label={say(words::LONGEST, lang, &[("what", &label(what))])}
-                    {low} {high}
-                    low_text={words::span(low)}
-                    high_text={words::span(high)}
-                    scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(high) }}
-                    on_change={Callback::from(move |((low, high), gesture)| {
-                        sender.change(Some(gesture), |plan| set(plan, SpanRange { least: Span(low), most: Span(high) }));
-                    })}
-                />
-            },
-        )
-    };
-    let pace = {
-        let sender = sender.clone();
-        Callback::from(move |kind: usize| {
-            sender.change(None, |plan| {
-                plan.pace = match (kind, plan.pace) {
-                    (0, Pace::Open { every }) => Pace::Closed { window: 1, think: every },
-                    (1, Pace::Closed { think, .. }) => Pace::Open { every: think },
-                    (_, same) => same,
-                };
-            })
-        })
+    let label = |what: Text| format!("{name}: {}", what.get(lang));
+    let amount = |what, value, least, most, unit, set: fn(&mut ClientPlan, u64)| {
+        number_row(&sender, &name, what, value, (least, most), unit, set)
     };
     let target = {
         let sender = sender.clone();
@@ -155,37 +105,12 @@ fn Client(props: &ClientProps) -> Html {
     targets.extend(
         quorate::model::NodeId::all(scenario.instances()).map(|node| AttrValue::from(props.host.name(node))),
     );
-    let (kind, paced) = match plan.pace {
-        Pace::Closed { window, think } => (
-            0,
-            html! {
-                <div>
-                    { amount(words::WINDOW, u64::from(window), 1, 64.max(u64::from(window)), "", |plan, value| {
-                        if let Pace::Closed { window, .. } = &mut plan.pace { *window = value as u16; }
-                    }) }
-                    { times(words::THINK, think, |plan, range| {
-                        if let Pace::Closed { think, .. } = &mut plan.pace { *think = range; }
-                    }) }
-                </div>
-            },
-        ),
-        Pace::Open { every } => (
-            1,
-            html! {
-                <div>{ times(words::EVERY, every, |plan, range| plan.pace = Pace::Open { every: range }) }</div>
-            },
-        ),
-    };
     let remove_name = say(words::REMOVE_WHAT, lang, &[("what", &name)]);
     html! {
         <fieldset key={place} class="card client">
             <legend>{ name.clone() }</legend>
             <button class="btn icon-only corner" type="button" aria-label={remove_name.clone()} title={remove_name} onclick={remove}>{ icon(Icon::Trash) }</button>
-            <div class="row">
-                <span class="row-label">{ words::PACE.get(lang) }</span>
-                <Segments label={label(words::PACE)} options={vec![words::CLOSED.get(lang).into(), words::OPEN.get(lang).into()]} chosen={Some(kind)} on_pick={pace} />
-            </div>
-            { paced }
+            { pace_rows(&sender, &name, plan) }
             <div class="row">
                 <span class="row-label">{ words::TARGET.get(lang) }</span>
                 <Picker label={label(words::TARGET)} options={targets} chosen={plan.target.map_or(0, |node| node.index() + 1)} on_pick={target} />
@@ -213,6 +138,103 @@ fn Client(props: &ClientProps) -> Html {
             </div>
         </fieldset>
     }
+}
+
+/// Renders the choice between a closed-loop and an open-loop client, and the sliders for the chosen kind.
+fn pace_rows(sender: &Sender, name: &str, plan: &ClientPlan) -> Html {
+    let lang = sender.props.lang;
+    let label = format!("{name}: {}", words::PACE.get(lang));
+    let pace = {
+        let sender = sender.clone();
+        Callback::from(move |kind: usize| {
+            sender.change(None, |plan| {
+                plan.pace = match (kind, plan.pace) {
+                    (0, Pace::Open { every }) => Pace::Closed { window: 1, think: every },
+                    (1, Pace::Closed { think, .. }) => Pace::Open { every: think },
+                    (_, same) => same,
+                };
+            })
+        })
+    };
+    let (kind, paced) = match plan.pace {
+        Pace::Closed { window, think } => (
+            0,
+            html! {
+                <div>
+                    { number_row(sender, name, words::WINDOW, u64::from(window), (1, 64.max(u64::from(window))), "", |plan, value| {
+                        if let Pace::Closed { window, .. } = &mut plan.pace { *window = value as u16; }
+                    }) }
+                    { duration_range_row(sender, name, words::THINK, think, |plan, range| {
+                        if let Pace::Closed { think, .. } = &mut plan.pace { *think = range; }
+                    }) }
+                </div>
+            },
+        ),
+        Pace::Open { every } => (
+            1,
+            html! {
+                <div>{ duration_range_row(sender, name, words::EVERY, every, |plan, range| plan.pace = Pace::Open { every: range }) }</div>
+            },
+        ),
+    };
+    html! {
+        <>
+            <div class="row">
+                <span class="row-label">{ words::PACE.get(lang) }</span>
+                <Segments {label} options={vec![words::CLOSED.get(lang).into(), words::OPEN.get(lang).into()]} chosen={Some(kind)} on_pick={pace} />
+            </div>
+            { paced }
+        </>
+    }
+}
+
+/// Renders a slider for an integer setting of the client called `name`.
+fn number_row(
+    sender: &Sender,
+    name: &str,
+    what: Text,
+    value: u64,
+    (least, most): (u64, u64),
+    unit: &str,
+    set: fn(&mut ClientPlan, u64),
+) -> Html {
+    let (props, what) = (&sender.props, what.get(sender.props.lang));
+    let sender = sender.clone();
+    let text = format!("{value}{unit}");
+    let slider = html! {
+        <Slider host={props.host.clone()} label={format!("{name}: {what}")} {value} scale={Scale::Whole { least, most }} text={text.clone()}
+            on_change={Callback::from(move |(value, gesture)| sender.change(Some(gesture), |plan| set(plan, value)))} />
+    };
+    super::row(what, text, slider)
+}
+
+/// Renders a slider for a range of durations of the client called `name`.
+fn duration_range_row(
+    sender: &Sender,
+    name: &str,
+    what: Text,
+    range: SpanRange,
+    set: fn(&mut ClientPlan, SpanRange),
+) -> Html {
+    let (props, lang) = (&sender.props, sender.props.lang);
+    let label = format!("{name}: {}", what.get(lang));
+    let sender = sender.clone();
+    let (low, high) = (range.least.0, range.most.0);
+    let slider = html! {
+        <RangeSlider
+            host={props.host.clone()}
+            low_label={say(words::SHORTEST, lang, &[("what", &label)])}
+            high_label={say(words::LONGEST, lang, &[("what", &label)])}
+            {low} {high}
+            low_text={words::span(low)}
+            high_text={words::span(high)}
+            scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(high) }}
+            on_change={Callback::from(move |((low, high), gesture)| {
+                sender.change(Some(gesture), |plan| set(plan, SpanRange { least: Span(low), most: Span(high) }));
+            })}
+        />
+    };
+    super::row(what.get(lang), words::span_range(low, high), slider)
 }
 
 fn retry(sender: &Sender, plan: &ClientPlan, lang: quorate::model::Lang, label: String) -> Html {

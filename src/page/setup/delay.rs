@@ -4,7 +4,7 @@ use super::row;
 use crate::controls::{Picker, RangeSlider, Scale, Slider};
 use crate::host::Host;
 use crate::words::{self, say};
-use quorate::model::Lang;
+use quorate::model::{Lang, Text};
 use quorate::sim::Delay;
 use yew::prelude::*;
 
@@ -69,56 +69,9 @@ pub(crate) fn DelayEditor(props: &DelayEditorProps) -> Html {
 fn parameters(props: &DelayEditorProps) -> Html {
     let DelayEditorProps { label, delay, lang, on_change, .. } = props;
     let lang = *lang;
-    let time = |name: quorate::model::Text, us: f64, make: fn(&Delay, f64) -> Delay| {
-        let value = us.max(0.0) as u64;
-        let (delay, on_change) = (delay.clone(), on_change.clone());
-        let slide = Callback::from(move |(us, gesture): (u64, u32)| {
-            on_change.emit((make(&delay, us as f64), Some(gesture)));
-        });
-        let text = words::span(value);
-        let name = name.get(lang);
-        row(
-            name,
-            text.clone(),
-            html! {
-                <Slider
-                    host={props.host.clone()}
-                    label={format!("{label}: {name}")}
-                    {value}
-                    scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(value) }}
-                    {text}
-                    on_change={slide}
-                />
-            },
-        )
-    };
-    // A shape parameter; the slider counts hundredths.
-    let shape =
-        |name: quorate::model::Text, shape: f64, least: u64, most: u64, make: fn(&Delay, f64) -> Delay| {
-            let (delay, on_change) = (delay.clone(), on_change.clone());
-            let slide = Callback::from(move |(hundredths, gesture): (u64, u32)| {
-                on_change.emit((make(&delay, hundredths as f64 / 100.0), Some(gesture)));
-            });
-            let text = words::number(shape, 2);
-            let name = name.get(lang);
-            row(
-                name,
-                text.clone(),
-                html! {
-                    <Slider
-                        host={props.host.clone()}
-                        label={format!("{label}: {name}")}
-                        value={(shape * 100.0).round().max(0.0) as u64}
-                        scale={Scale::Whole { least, most }}
-                        {text}
-                        on_change={slide}
-                    />
-                },
-            )
-        };
     match delay {
         Delay::Constant(us) => html! {
-            <div>{ time(words::VALUE, *us as f64, |_, us| Delay::Constant(us as u64)) }</div>
+            <div>{ duration_row(props, words::VALUE, *us as f64, |_, us| Delay::Constant(us as u64)) }</div>
         },
         Delay::Uniform { least, most } => {
             let on_change = on_change.clone();
@@ -143,36 +96,36 @@ fn parameters(props: &DelayEditorProps) -> Html {
         }
         Delay::Normal { mean, deviation } => html! {
             <div>
-                { time(words::MEAN, *mean, |delay, mean| {
+                { duration_row(props, words::MEAN, *mean, |delay, mean| {
                     if let Delay::Normal { deviation, .. } = delay { Delay::Normal { mean, deviation: *deviation } } else { delay.clone() }
                 }) }
-                { time(words::DEVIATION, *deviation, |delay, deviation| {
+                { duration_row(props, words::DEVIATION, *deviation, |delay, deviation| {
                     if let Delay::Normal { mean, .. } = delay { Delay::Normal { mean: *mean, deviation } } else { delay.clone() }
                 }) }
             </div>
         },
         Delay::LogNormal { median, sigma } => html! {
             <div>
-                { time(words::MEDIAN, *median, |delay, median| {
+                { duration_row(props, words::MEDIAN, *median, |delay, median| {
                     if let Delay::LogNormal { sigma, .. } = delay { Delay::LogNormal { median, sigma: *sigma } } else { delay.clone() }
                 }) }
-                { shape(words::SIGMA, *sigma, 1, 200, |delay, sigma| {
+                { shape_row(props, words::SIGMA, *sigma, 1, 200, |delay, sigma| {
                     if let Delay::LogNormal { median, .. } = delay { Delay::LogNormal { median: *median, sigma } } else { delay.clone() }
                 }) }
             </div>
         },
         Delay::Pareto { least, alpha } => html! {
             <div>
-                { time(words::LEAST, *least, |delay, least| {
+                { duration_row(props, words::LEAST, *least, |delay, least| {
                     if let Delay::Pareto { alpha, .. } = delay { Delay::Pareto { least, alpha: *alpha } } else { delay.clone() }
                 }) }
-                { shape(words::TAIL, *alpha, 105, 600, |delay, alpha| {
+                { shape_row(props, words::TAIL, *alpha, 105, 600, |delay, alpha| {
                     if let Delay::Pareto { least, .. } = delay { Delay::Pareto { least: *least, alpha } } else { delay.clone() }
                 }) }
             </div>
         },
         Delay::Exponential { mean } => html! {
-            <div>{ time(words::MEAN, *mean, |_, mean| Delay::Exponential { mean }) }</div>
+            <div>{ duration_row(props, words::MEAN, *mean, |_, mean| Delay::Exponential { mean }) }</div>
         },
         Delay::Empirical(values) => html! {
             <div><p class="hint">{ say(words::MEASURED_N, lang, &[("n", &values.len().to_string())]) }</p></div>
@@ -181,6 +134,66 @@ fn parameters(props: &DelayEditorProps) -> Html {
             <div><p class="hint">{ say(words::MIXED_N, lang, &[("n", &parts.len().to_string())]) }</p></div>
         },
     }
+}
+
+/// Renders a slider for a distribution parameter that is a duration in microseconds.
+fn duration_row(props: &DelayEditorProps, name: Text, us: f64, make: fn(&Delay, f64) -> Delay) -> Html {
+    let DelayEditorProps { label, delay, lang, on_change, .. } = props;
+    let lang = *lang;
+    let value = us.max(0.0) as u64;
+    let (delay, on_change) = (delay.clone(), on_change.clone());
+    let slide = Callback::from(move |(us, gesture): (u64, u32)| {
+        on_change.emit((make(&delay, us as f64), Some(gesture)));
+    });
+    let text = words::span(value);
+    let name = name.get(lang);
+    row(
+        name,
+        text.clone(),
+        html! {
+            <Slider
+                host={props.host.clone()}
+                label={format!("{label}: {name}")}
+                {value}
+                scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(value) }}
+                {text}
+                on_change={slide}
+            />
+        },
+    )
+}
+
+/// Renders a slider for a distribution's shape parameter. `least` and `most` are in hundredths.
+fn shape_row(
+    props: &DelayEditorProps,
+    name: Text,
+    shape: f64,
+    least: u64,
+    most: u64,
+    make: fn(&Delay, f64) -> Delay,
+) -> Html {
+    let DelayEditorProps { label, delay, lang, on_change, .. } = props;
+    let lang = *lang;
+    let (delay, on_change) = (delay.clone(), on_change.clone());
+    let slide = Callback::from(move |(hundredths, gesture): (u64, u32)| {
+        on_change.emit((make(&delay, hundredths as f64 / 100.0), Some(gesture)));
+    });
+    let text = words::number(shape, 2);
+    let name = name.get(lang);
+    row(
+        name,
+        text.clone(),
+        html! {
+            <Slider
+                host={props.host.clone()}
+                label={format!("{label}: {name}")}
+                value={(shape * 100.0).round().max(0.0) as u64}
+                scale={Scale::Whole { least, most }}
+                {text}
+                on_change={slide}
+            />
+        },
+    )
 }
 
 fn place_of(delay: &Delay) -> usize {

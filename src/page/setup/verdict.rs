@@ -64,30 +64,9 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     let impossible = seen.phases.iter().position(|phase| !phase.possible);
     let safe = seen.is_safe();
 
-    // A statement for each pair of phases, with its consequence. Violations come first.
-    let mut heads: Vec<(String, String)> = Vec::new();
+    let mut heads = overlap_statements(props, &seen);
     let mut notes: Vec<String> = Vec::new();
-    let pairs = || seen.meetings.iter().zip(spec.must_meet);
-    for (pair, must) in pairs().filter(|(pair, _)| !pair.meeting.meets) {
-        heads.push((
-            pair_head(host, pair, spec, lang),
-            say(words::SO_WRONG, lang, &[("why", must.why.get(lang))]),
-        ));
-    }
-    for (pair, _) in pairs().filter(|(pair, _)| pair.meeting.meets) {
-        let note = if pair.meeting.rule_holds || !rule.others().is_empty() {
-            String::new()
-        } else {
-            rule_note(pair, rule, lang)
-        };
-        heads.push((pair_head(host, pair, spec, lang), note));
-    }
     let quorums = rule.phases() > 0;
-    if !quorums {
-        heads.push((words::NO_QUORUMS.get(lang).to_owned(), String::new()));
-    } else if heads.is_empty() {
-        heads.push((words::NOTHING_MUST_MEET.get(lang).to_owned(), String::new()));
-    }
     if let Some(phase) = impossible {
         let total = rule.total().to_string();
         let name = spec.phases.get(phase).map_or_else(String::new, |word| words::within(word.name.get(lang)));
@@ -159,6 +138,34 @@ fn RuleVerdict(props: &RuleProps) -> Html {
             }
         </div>
     }
+}
+
+/// Returns a statement and its consequence for each pair of phases whose quorums must overlap. Violations come first.
+fn overlap_statements(props: &RuleProps, seen: &quorum::Verdict) -> Vec<(String, String)> {
+    let RuleProps { host, rule, spec: ByName(spec), .. } = props;
+    let lang = props.lang;
+    let mut heads: Vec<(String, String)> = Vec::new();
+    let pairs = || seen.meetings.iter().zip(spec.must_meet);
+    for (pair, must) in pairs().filter(|(pair, _)| !pair.meeting.meets) {
+        heads.push((
+            pair_head(host, pair, spec, lang),
+            say(words::SO_WRONG, lang, &[("why", must.why.get(lang))]),
+        ));
+    }
+    for (pair, _) in pairs().filter(|(pair, _)| pair.meeting.meets) {
+        let note = if pair.meeting.rule_holds || !rule.others().is_empty() {
+            String::new()
+        } else {
+            rule_note(pair, rule, lang)
+        };
+        heads.push((pair_head(host, pair, spec, lang), note));
+    }
+    if rule.phases() == 0 {
+        heads.push((words::NO_QUORUMS.get(lang).to_owned(), String::new()));
+    } else if heads.is_empty() {
+        heads.push((words::NOTHING_MUST_MEET.get(lang).to_owned(), String::new()));
+    }
+    heads
 }
 
 fn pair_head(host: &Host, pair: &MustMeet, spec: &Spec, lang: Lang) -> String {

@@ -197,34 +197,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let field = use_node_ref();
     let Size { width, height, letters } = use_size(&field);
     let open = use_state_eq(|| None::<Open>);
-    let again = use_force_update();
-    {
-        // Painted once per animation frame, outside Yew.
-        let live = live.clone();
-        use_effect_with(host.clone(), move |host| {
-            let painter = {
-                let host = host.clone();
-                move |session: &Session| {
-                    let is_due = live.borrow_mut().paint(&host, session);
-                    if is_due {
-                        again.force_update();
-                    }
-                }
-            };
-            let guards = (host.on_paint(Rc::new(painter)), ties::listen());
-            move || drop(guards)
-        });
-    }
-    {
-        let (live, host, colours) = (live.clone(), host.clone(), host.colours());
-        use_effect_with(
-            ((width, height), lang, colours, (props.has_votes, props.has_logs_beside)),
-            move |_| {
-                live.borrow_mut().look_again();
-                host.repaint();
-            },
-        );
-    }
+    use_painting(props, &live, (width, height));
     let hands = Hands { host: host.clone(), live: live.clone(), open: open.setter() };
     // It stays the same, so that only what has changed is rendered again.
     let on_deed = {
@@ -238,15 +211,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         (live.has_votes, live.has_logs_beside) = (props.has_votes, props.has_logs_beside);
         live.tapping.clone_from(&props.tapping);
         live.follow(host, session, (width, height), letters, lang);
-        let chosen = match live.selection(session) {
-            Selection::Node(node) if live.view == View::Scene => Some(Target::Node(node)),
-            Selection::Message(name) => Some(Target::Message(name)),
-            Selection::Nothing
-            | Selection::Node(_)
-            | Selection::Fault(_)
-            | Selection::Violation(_)
-            | Selection::Stuck(_) => None,
-        };
+        let chosen = selected_target(&live, session);
         // A menu goes when something else is selected, or the run goes on without its subject.
         let is_playing = session.playback().playing;
         let stays = |about: &Target| match matches!(about, Target::Node(_) | Target::Message(_)) {
@@ -261,77 +226,15 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     if open.is_some() && area.is_none() {
         open.set(None);
     }
-    {
-        let host = host.clone();
-        // A live run continues when the menu closes, in whatever way.
-        use_effect_with(open.is_some(), move |&is_open| {
-            move || {
-                if is_open {
-                    host.suspend(false);
-                }
-            }
-        });
-    }
-    let close = {
-        let (open, host) = (open.clone(), host.clone());
-        Callback::from(move |()| {
-            if told {
-                host.act(Action::Select(Selection::Nothing));
-            }
-            if let Some(from) = open.as_ref().and_then(|open| open.from.as_ref()) {
-                let _ = from.focus();
-            }
-            open.set(None);
-        })
-    };
-    let menu = area.zip(open.as_ref()).map(|(area, Open { about, from })| {
-        let from = from.clone();
-        host.answer(&Place {
-            about: *about,
-            side,
-            area,
-            size: (width, height),
-            sides: live.borrow().stage.sides(),
-            told,
-            by_key: from.is_some(),
-            close,
-            turn: on_deed.reform(move |about| Deed::Tap(about, from.clone())),
-        })
-    });
-    let play = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(Action::Play))
-    };
+    use_resume_on_close(host, open.is_some());
+    let menu = area.and_then(|area| context_menu(props, &live, &open, area, (width, height), &on_deed));
     let bar =
         views::bar(host, &live, lang, is_fresh && told && host.read(|session| session.headlined().is_none()));
-    let sequence = (live.borrow().has_strip() && width > 0.0).then(|| {
-        let wraps = host.is_embedded() && host.page().asked().view == Some(asked::View::Sequence);
-        let (live, size) = (Rc::clone(&live), (width, height));
-        host.sequence(SequenceProps {
-            host: host.clone(),
-            lang,
-            side,
-            told,
-            wraps,
-            size,
-            sight: Rc::new(move |session| live.borrow().sight(session)),
-        })
-    });
+    let sequence = sequence_view(props, &live, (width, height));
     let live = live.borrow();
     let drawing = live.stage.drawing();
-    // Messages cannot be aimed at while they come and go.
-    let things =
-        drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, Target::Message(_)));
-    // A screen reader gets the names of the things that it cannot reach as text.
     let is_inert = props.is_figure && props.tapping.is_none();
-    let is_left_out =
-        |thing: &&Thing| props.tapping.is_some() && matches!(thing.target, Target::Wall | Target::Link(..));
-    let spoken = things
-        .clone()
-        .filter(|thing| is_inert || is_left_out(thing))
-        .map(|thing| &thing.name)
-        .chain(&drawing.spoken);
-    let things = things.filter(|thing| !is_left_out(thing));
+    let (things, spoken) = targets_and_descriptions(props, drawing, is_playing, is_inert);
     let label = props.tapping.as_ref().map_or(words::NODES.get(lang), |tapping| &tapping.hint).to_owned();
     let zoom = drawing.zoom.max(0.01);
     let view_box = format!("0 0 {:.2} {:.2}", width / zoom, height / zoom);
@@ -355,20 +258,15 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                     <svg class="pic-under" viewBox={view_box.clone()} aria-hidden="true"><Layers shapes={drawing.under.clone()} /></svg>
                     <canvas class="pic-flights" ref={live.canvas.clone()} aria-hidden="true"></canvas>
                     <svg class="pic-nodes" viewBox={view_box} role="group" aria-label={label}>
-                        <Things things={things.cloned().collect::<Vec<_>>()} {chosen} can_choose={!props.is_figure} {on_deed} />
+                        <Things {things} {chosen} can_choose={!props.is_figure} {on_deed} />
                         <g aria-hidden="true"><Layers shapes={drawing.over.clone()} /></g>
                     </svg>
                     <svg class="pic-guides" aria-hidden="true"><path ref={pointer.guide.clone()} /></svg>
                     <span class="pic-probe" ref={live.probe.clone()} aria-hidden="true"></span>
                 </div>
                 <div>{ for sequence }</div>
-                <ul class="unseen">{ for spoken.map(|line| html! { <li>{ line }</li> }) }</ul>
-                if is_fresh && side == Side::First && !told && is_scene {
-                    <button class="pic-play" onclick={play}>
-                        <svg viewBox="0 0 14 14" aria-hidden="true"><path d="M3 1l9 6-9 6z" /></svg>
-                        { words::PLAY_FIRST.get(lang) }
-                    </button>
-                }
+                { spoken }
+                if is_fresh && side == Side::First && !told && is_scene { { play_button(host, lang) } }
                 <div class="pic-over">{ for menu }</div>
             </div>
             <div class="pic-bar" hidden={props.is_figure}>
@@ -379,5 +277,151 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             if !told { { host.read(|session| live.sentence.view(host, session, side, is_fresh, lang)) } }
             if !told { { host.goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }
         </div>
+    }
+}
+
+/// Paints the canvas in every animation frame, and repaints it when the size, language or theme changes.
+#[hook]
+fn use_painting(props: &StageProps, live: &Rc<RefCell<Live>>, size: (f64, f64)) {
+    let (host, lang) = (&props.host, props.lang);
+    let again = use_force_update();
+    {
+        // Painted once per animation frame, outside Yew.
+        let live = live.clone();
+        use_effect_with(host.clone(), move |host| {
+            let painter = {
+                let host = host.clone();
+                move |session: &Session| {
+                    let is_due = live.borrow_mut().paint(&host, session);
+                    if is_due {
+                        again.force_update();
+                    }
+                }
+            };
+            let guards = (host.on_paint(Rc::new(painter)), ties::listen());
+            move || drop(guards)
+        });
+    }
+    {
+        let (live, host, colours) = (live.clone(), host.clone(), host.colours());
+        use_effect_with((size, lang, colours, (props.has_votes, props.has_logs_beside)), move |_| {
+            live.borrow_mut().look_again();
+            host.repaint();
+        });
+    }
+}
+
+/// Resumes a live run when its menu closes, however it is closed.
+#[hook]
+fn use_resume_on_close(host: &Host, is_open: bool) {
+    let host = host.clone();
+    use_effect_with(is_open, move |&is_open| {
+        move || {
+            if is_open {
+                host.suspend(false);
+            }
+        }
+    });
+}
+
+/// Returns the selected node or message, if the current view can highlight it.
+fn selected_target(live: &Live, session: &Session) -> Option<Target> {
+    match live.selection(session) {
+        Selection::Node(node) if live.view == View::Scene => Some(Target::Node(node)),
+        Selection::Message(name) => Some(Target::Message(name)),
+        Selection::Nothing
+        | Selection::Node(_)
+        | Selection::Fault(_)
+        | Selection::Violation(_)
+        | Selection::Stuck(_) => None,
+    }
+}
+
+/// Renders the open menu next to its subject, which occupies `area` in a diagram of the given `size`.
+fn context_menu(
+    props: &StageProps,
+    live: &RefCell<Live>,
+    open: &UseStateHandle<Option<Open>>,
+    area: [f64; 4],
+    size: (f64, f64),
+    on_deed: &Callback<Deed>,
+) -> Option<Html> {
+    let (host, side, told) = (&props.host, props.side, props.told);
+    let Open { about, from } = open.as_ref()?;
+    let close = {
+        let (open, host) = (open.clone(), host.clone());
+        Callback::from(move |()| {
+            if told {
+                host.act(Action::Select(Selection::Nothing));
+            }
+            if let Some(from) = open.as_ref().and_then(|open| open.from.as_ref()) {
+                let _ = from.focus();
+            }
+            open.set(None);
+        })
+    };
+    let from = from.clone();
+    Some(host.answer(&Place {
+        about: *about,
+        side,
+        area,
+        size,
+        sides: live.borrow().stage.sides(),
+        told,
+        by_key: from.is_some(),
+        close,
+        turn: on_deed.reform(move |about| Deed::Tap(about, from.clone())),
+    }))
+}
+
+/// Renders the Sequence view if it is selected and its size is known.
+fn sequence_view(props: &StageProps, live: &Rc<RefCell<Live>>, size: (f64, f64)) -> Option<Html> {
+    let StageProps { ref host, lang, side, told, .. } = *props;
+    (live.borrow().has_strip() && size.0 > 0.0).then(|| {
+        let wraps = host.is_embedded() && host.page().asked().view == Some(asked::View::Sequence);
+        let live = Rc::clone(live);
+        host.sequence(SequenceProps {
+            host: host.clone(),
+            lang,
+            side,
+            told,
+            wraps,
+            size,
+            sight: Rc::new(move |session| live.borrow().sight(session)),
+        })
+    })
+}
+
+/// Returns the diagram's clickable elements, and a list that describes the rest of it to screen readers.
+fn targets_and_descriptions(
+    props: &StageProps,
+    drawing: &Drawing,
+    is_playing: bool,
+    is_inert: bool,
+) -> (Vec<Thing>, Html) {
+    // Messages cannot be aimed at while they come and go.
+    let things =
+        drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, Target::Message(_)));
+    let is_left_out =
+        |thing: &&Thing| props.tapping.is_some() && matches!(thing.target, Target::Wall | Target::Link(..));
+    let spoken = things
+        .clone()
+        .filter(|thing| is_inert || is_left_out(thing))
+        .map(|thing| &thing.name)
+        .chain(&drawing.spoken);
+    let descriptions = html! {
+        <ul class="unseen">{ for spoken.map(|line| html! { <li>{ line }</li> }) }</ul>
+    };
+    (things.filter(|thing| !is_left_out(thing)).cloned().collect(), descriptions)
+}
+
+fn play_button(host: &Host, lang: Lang) -> Html {
+    let host = host.clone();
+    let play = Callback::from(move |_: MouseEvent| host.act(Action::Play));
+    html! {
+        <button class="pic-play" onclick={play}>
+            <svg viewBox="0 0 14 14" aria-hidden="true"><path d="M3 1l9 6-9 6z" /></svg>
+            { words::PLAY_FIRST.get(lang) }
+        </button>
     }
 }

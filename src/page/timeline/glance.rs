@@ -13,10 +13,12 @@ use crate::words::moment;
 use quorate::draw::{Shape, label_room, pane_label, round};
 use quorate::explain::impairment;
 use quorate::model::{Lang, Names, Time};
+use quorate::scenario::Scenario;
 use quorate::session::{Action, Session};
 use quorate::sim::FaultSpec;
 use quorate::verdict::{Impairment, ImpairmentKind, RunSummary};
 use quorate::view::{Lanes, Pane, WindowMark};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -106,38 +108,14 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     let plain = Lanes::new(width, 1.0, 1, *shown.borrow(), scale);
     let lanes =
         Lanes { left: if width < 560.0 { 10.0 } else { LABELS * scale }, right: 10.0, scale, ..plain };
-    {
-        // The playhead is moved once per animation frame, outside Yew.
-        let (host, head) = (host.clone(), head.clone());
-        use_effect_with((host, lanes), move |(host, lanes)| {
-            let lanes = *lanes;
-            let painter = move |session: &Session| {
-                let x = lanes.x(session.frame().at.clamp(lanes.begin(), lanes.end()));
-                dom::set_property(&head, "transform", &format!("translateX({x:.1}px)"));
-            };
-            let guard = host.on_paint(Rc::new(painter));
-            move || drop(guard)
-        });
-    }
+    use_playhead(host, &head, lanes);
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let (at, has_pins) = host.read(|session| {
         let is_own = |hand| !session.origin().interventions.contains(hand);
         let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
         (session.frame().at, has_lied || scenario.interventions.iter().any(is_own))
     });
-    // A live run may have many faults, of which only the recent ones need a line.
-    let is_listed = |fault: &FaultSpec| {
-        !is_live || fault.from <= known && fault.until.is_none_or(|until| until >= lanes.begin())
-    };
-    let dragged = host
-        .handled()
-        .parameter
-        .get()
-        .filter(|_| host.handled().is_dragged.get())
-        .and_then(|parameter| parameter.fault());
-    let listed = Vec::from_iter((0..scenario.faults.len()).filter(|index| {
-        dragged == Some(*index) || scenario.fault_spec(*index).as_ref().is_some_and(is_listed)
-    }));
+    let listed = listed_faults(host, &scenario, is_live.then(|| (lanes.begin(), known)));
     let (top, lines) = (above + outcomes, listed.len().min(LINES) as f64);
     let row = (below / (lines + f64::from(has_pins))).min(LINE * scale);
     let windows = host.read(|session| windows(host, session, &listed, &lanes, (top, row), *movable, lang));
@@ -150,15 +128,99 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             let label = mark.panes.first().filter(|_| listed.len() <= LINES).map(|pane| label(pane, &mark.label, &lanes));
             return html! { <Window key={place} host={host.clone()} {mark} {planned} {lanes} chosen=true {label} {lang} /> };
         }
-        let pane = mark.panes.first().copied().unwrap_or(Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
-        html! {
-            <g key={place} class={mark.class.clone()} role="img" aria-label={mark.name.clone()}>
-                <title>{ mark.name.clone() }</title>
-                <rect class="fault-body" x={round(pane.x)} y={round(pane.y)} width={round(pane.width)} height={round(pane.height)} rx="4" />
-                { element(pane_label(&pane, scale, mark.labels())) }
-            </g>
-        }
+        fixed_fault(&mark, scale)
     });
+    let [onpointerdown, onpointermove, onpointerup] = seek_by_pointer(host, &field, held, lanes, end);
+    let onkeydown = seek_by_key(host.clone(), end);
+    let pins = has_pins
+        .then(|| host.pins(PinsProps { panel: panel.clone(), lanes, line: Some(top + (lines + 0.5) * row) }));
+    let has_faults = scenario.faults.iter().any(|planned| planned.enabled);
+    let hint = if has_faults { crate::words::STRIP_HINT } else { crate::words::STRIP_NO_FAULT };
+    let strip = has_strip.then(|| {
+        let hint =
+            || html! { <div class="strip timed"><p>{ if *movable && !(is_live && listed.is_empty()) { hint.get(lang) } else { "" } }</p></div> };
+        host.strip(StripProps { panel: panel.clone(), lanes }).unwrap_or_else(hint)
+    });
+    let glance = html! {
+        <div class="glance" ref={field} {onpointerdown} {onpointermove} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
+            // The draggable faults are not inside this element.
+            <div
+                class="glance-scrub"
+                role="slider"
+                tabindex="0"
+                aria-label={words::PLAYHEAD.get(lang)}
+                aria-valuemin="0"
+                aria-valuemax={(end.0 / 1_000).to_string()}
+                aria-valuenow={(at.0 / 1_000).to_string()}
+                aria-valuetext={moment(at)}
+                {onkeydown}
+            ></div>
+            <div class="glance-head" ref={head}></div>
+            <svg width="100%" height="100%">
+                <g aria-hidden="true">{ elements(ground) }</g>
+                <g transform={format!("translate(0 {})", round(above))}>if outcomes > 0.0 { { host.outcomes(OutcomesProps { panel: panel.clone(), lanes, height: outcomes }) } }</g>
+                <g>{ for faults }</g>
+                { pins }
+            </svg>
+        </div>
+    };
+    html! { <>{ glance }<div>{ for strip }</div></> }
+}
+
+/// Moves the playhead in every animation frame, without rendering the component again.
+#[hook]
+fn use_playhead(host: &Host, head: &NodeRef, lanes: Lanes) {
+    let (host, head) = (host.clone(), head.clone());
+    use_effect_with((host, lanes), move |(host, lanes)| {
+        let lanes = *lanes;
+        let painter = move |session: &Session| {
+            let x = lanes.x(session.frame().at.clamp(lanes.begin(), lanes.end()));
+            dom::set_property(&head, "transform", &format!("translateX({x:.1}px)"));
+        };
+        let guard = host.on_paint(Rc::new(painter));
+        move || drop(guard)
+    });
+}
+
+/// Returns the indices of the faults to draw. A live run may have many faults, so it shows only those that overlap
+/// `live_window` or are being dragged.
+fn listed_faults(host: &Host, scenario: &Scenario, live_window: Option<(Time, Time)>) -> Vec<usize> {
+    let is_listed = |fault: &FaultSpec| {
+        live_window
+            .is_none_or(|(start, end)| fault.from <= end && fault.until.is_none_or(|until| until >= start))
+    };
+    let dragged = host
+        .handled()
+        .parameter
+        .get()
+        .filter(|_| host.handled().is_dragged.get())
+        .and_then(|parameter| parameter.fault());
+    Vec::from_iter((0..scenario.faults.len()).filter(|index| {
+        dragged == Some(*index) || scenario.fault_spec(*index).as_ref().is_some_and(is_listed)
+    }))
+}
+
+/// Renders a fault that cannot be dragged.
+fn fixed_fault(mark: &WindowMark, scale: f64) -> Html {
+    let place = mark.place;
+    let pane = mark.panes.first().copied().unwrap_or(Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
+    html! {
+        <g key={place} class={mark.class.clone()} role="img" aria-label={mark.name.clone()}>
+            <title>{ mark.name.clone() }</title>
+            <rect class="fault-body" x={round(pane.x)} y={round(pane.y)} width={round(pane.width)} height={round(pane.height)} rx="4" />
+            { element(pane_label(&pane, scale, mark.labels())) }
+        </g>
+    }
+}
+
+/// Returns the pointer-down, pointer-move and pointer-up handlers that drag the playhead.
+fn seek_by_pointer(
+    host: &Host,
+    field: &NodeRef,
+    held: Rc<RefCell<bool>>,
+    lanes: Lanes,
+    end: Time,
+) -> [Callback<PointerEvent>; 3] {
     let go = {
         let (host, field) = (host.clone(), field.clone());
         move |event: &PointerEvent| {
@@ -200,56 +262,25 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             host.refresh();
         })
     };
-    let onkeydown = {
-        let host = host.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let at = host.read(|session| session.frame().at).0 as f64;
-            let by = end.0 as f64 * KEY_SHARE;
-            let to = match event.key().as_str() {
-                "ArrowLeft" | "ArrowDown" => at - by,
-                "ArrowRight" | "ArrowUp" => at + by,
-                "Home" => 0.0,
-                "End" => end.0 as f64,
-                _ => return,
-            };
-            event.prevent_default();
-            event.stop_propagation();
-            host.act(Action::Seek(Time(to.max(0.0) as u64).min(end)));
-        })
-    };
-    let pins = has_pins
-        .then(|| host.pins(PinsProps { panel: panel.clone(), lanes, line: Some(top + (lines + 0.5) * row) }));
-    let has_faults = scenario.faults.iter().any(|planned| planned.enabled);
-    let hint = if has_faults { crate::words::STRIP_HINT } else { crate::words::STRIP_NO_FAULT };
-    let strip = has_strip.then(|| {
-        let hint =
-            || html! { <div class="strip timed"><p>{ if *movable && !(is_live && listed.is_empty()) { hint.get(lang) } else { "" } }</p></div> };
-        host.strip(StripProps { panel: panel.clone(), lanes }).unwrap_or_else(hint)
-    });
-    let glance = html! {
-        <div class="glance" ref={field} {onpointerdown} {onpointermove} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
-            // The draggable faults are not inside this element.
-            <div
-                class="glance-scrub"
-                role="slider"
-                tabindex="0"
-                aria-label={words::PLAYHEAD.get(lang)}
-                aria-valuemin="0"
-                aria-valuemax={(end.0 / 1_000).to_string()}
-                aria-valuenow={(at.0 / 1_000).to_string()}
-                aria-valuetext={moment(at)}
-                {onkeydown}
-            ></div>
-            <div class="glance-head" ref={head}></div>
-            <svg width="100%" height="100%">
-                <g aria-hidden="true">{ elements(ground) }</g>
-                <g transform={format!("translate(0 {})", round(above))}>if outcomes > 0.0 { { host.outcomes(OutcomesProps { panel: panel.clone(), lanes, height: outcomes }) } }</g>
-                <g>{ for faults }</g>
-                { pins }
-            </svg>
-        </div>
-    };
-    html! { <>{ glance }<div>{ for strip }</div></> }
+    [onpointerdown, onpointermove, onpointerup]
+}
+
+/// Returns the handler that moves the playhead with the arrow keys, Home and End.
+fn seek_by_key(host: Host, end: Time) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let at = host.read(|session| session.frame().at).0 as f64;
+        let by = end.0 as f64 * KEY_SHARE;
+        let to = match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => at - by,
+            "ArrowRight" | "ArrowUp" => at + by,
+            "Home" => 0.0,
+            "End" => end.0 as f64,
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        host.act(Action::Seek(Time(to.max(0.0) as u64).min(end)));
+    })
 }
 
 /// The box for the label of a fault that has a line of its own: beside its window, if that is too short.

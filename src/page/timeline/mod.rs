@@ -30,6 +30,7 @@ use quorate::model::{Lang, NodeId, Time};
 use quorate::session::{Action, Selection, Session};
 use quorate::view::{Lanes, WindowMark};
 use scrub::{Hold, Scrub, use_wheel};
+use std::cell::RefCell;
 use std::rc::Rc;
 use transport::{Transport, Zoom};
 use yew::prelude::*;
@@ -50,27 +51,8 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let Size { width, height, letters } = use_size(&scroll);
     let window = use_state_eq(|| None::<(f64, f64)>);
 
-    let recent = use_mut_ref(|| (0.0, 0.0));
-    let recent = host.read(|session| {
-        session.is_live().then(|| {
-            recent.replace_with(|shown| recent::window(*shown, session.frame().at, width));
-            *recent.borrow()
-        })
-    });
-    let (whole, nodes, opened) = host.read(|session| {
-        let scenario = session.scenario();
-        let opened = ByAddress(Rc::clone(session.opened()));
-        let whole =
-            recent.map_or(scenario.duration.0.max(1) as f64, |(_, until)| until.max(session.end().0 as f64));
-        (whole, scenario.instances(), opened)
-    });
-    {
-        // Another scenario is shown as a whole at first.
-        let window = window.setter();
-        use_effect_with(opened, move |_| window.set(None));
-    }
-    // The window may come from a longer run and lie beyond the end of this one.
-    let shown = (*window).filter(|(_, until)| *until <= whole).or(recent).unwrap_or((0.0, whole));
+    let (shown, whole) = use_visible_range(host, &window, width);
+    let nodes = host.read(|session| session.scenario().instances());
     let parted = use_parting(host).flatten();
     let lanes = Lanes::new(width, height, nodes, shown, letters);
     let scenario = host.read(|session| ByAddress(Rc::clone(session.focused().scenario())));
@@ -79,37 +61,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         |(ByAddress(scenario), end, lanes, lang)| faults::marks(host, scenario, *end, lanes, *lang),
     );
 
-    {
-        let (painter, window, host) = (painter.clone(), window.setter(), host.clone());
-        use_effect_with(host.clone(), move |_| {
-            let again = host.clone();
-            let paint = move |session: &Session| {
-                let page = painter.borrow_mut().paint(session);
-                if painter.borrow().is_behind {
-                    again.repaint();
-                }
-                if page.is_some() {
-                    window.set(page);
-                }
-            };
-            let guard = host.on_paint(Rc::new(paint));
-            move || drop(guard)
-        });
-    }
-    {
-        let (painter, host, colours) = (painter.clone(), host.clone(), host.colours());
-        let zoomed = window.filter(|(_, until)| *until <= whole);
-        use_effect_with((lanes, lang, colours), move |(lanes, lang, _)| {
-            let mut painter = painter.borrow_mut();
-            painter.lanes = (lanes.width > 0.0).then_some(*lanes);
-            painter.window = zoomed;
-            painter.lang = *lang;
-            painter.lose_head();
-            painter.palette.expire();
-            drop(painter);
-            host.repaint();
-        });
-    }
+    use_lane_painting(props, &painter, &window, lanes, whole);
     let on_window = {
         let (window, tip) = (window.setter(), tip.clone());
         Callback::from(move |(from, until): (f64, f64)| {
@@ -118,17 +70,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
             window.set(Some((from, until)).filter(|_| until - from < whole));
         })
     };
-    let zoom = {
-        let (on_window, host) = (on_window.clone(), host.clone());
-        Callback::from(move |zoom: Zoom| {
-            let held = lanes.held(host.read(|session| session.frame().at.0 as f64));
-            on_window.emit(match zoom {
-                Zoom::Fit => (0.0, whole),
-                Zoom::In => lanes.zoomed(ZOOM_STEP, held, whole),
-                Zoom::Out => lanes.zoomed(1.0 / ZOOM_STEP, held, whole),
-            });
-        })
-    };
+    let zoom = zoom_handler(host.clone(), on_window.clone(), lanes, whole);
     use_wheel(&field, lanes, whole, &on_window);
 
     let scrub = Scrub {
@@ -139,21 +81,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         hold: use_mut_ref(Hold::default),
         on_window: on_window.clone(),
     };
-    let onpointerdown = {
-        let scrub = scrub.clone();
-        Callback::from(move |event: PointerEvent| scrub.down(&event))
-    };
-    let onpointermove = {
-        let (scrub, tip) = (scrub.clone(), tip.clone());
-        Callback::from(move |event: PointerEvent| {
-            scrub.moves(&event);
-            scrub.tell(&event, &tip, lang);
-        })
-    };
-    let onpointerup = {
-        let scrub = scrub.clone();
-        Callback::from(move |event: PointerEvent| scrub.up(&event))
-    };
+    let [onpointerdown, onpointermove, onpointerup] = pointer_handlers(scrub, &tip, lang);
     let onpointerleave = {
         let tip = tip.clone();
         Callback::from(move |_: PointerEvent| dom::set_property(&tip, "opacity", "0"))
@@ -203,6 +131,107 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
             }
         </div>
     }
+}
+
+/// The range of time that the user has zoomed in on, in microseconds.
+type ZoomState = UseStateHandle<Option<(f64, f64)>>;
+
+/// Returns the visible range of time and the length of the whole timeline, in microseconds.
+#[hook]
+fn use_visible_range(host: &Host, window: &ZoomState, width: f64) -> ((f64, f64), f64) {
+    let recent = use_mut_ref(|| (0.0, 0.0));
+    let recent = host.read(|session| {
+        session.is_live().then(|| {
+            recent.replace_with(|shown| recent::window(*shown, session.frame().at, width));
+            *recent.borrow()
+        })
+    });
+    let (whole, opened) = host.read(|session| {
+        let scenario = session.scenario();
+        let opened = ByAddress(Rc::clone(session.opened()));
+        let whole =
+            recent.map_or(scenario.duration.0.max(1) as f64, |(_, until)| until.max(session.end().0 as f64));
+        (whole, opened)
+    });
+    {
+        // Another scenario is shown as a whole at first.
+        let window = window.setter();
+        use_effect_with(opened, move |_| window.set(None));
+    }
+    // The window may come from a longer run and lie beyond the end of this one.
+    let shown = window.filter(|(_, until)| *until <= whole).or(recent).unwrap_or((0.0, whole));
+    (shown, whole)
+}
+
+/// Paints the lanes in every animation frame, and repaints them when the layout, language or theme changes.
+#[hook]
+fn use_lane_painting(
+    props: &PanelProps,
+    painter: &Rc<RefCell<LanePainter>>,
+    window: &ZoomState,
+    lanes: Lanes,
+    whole: f64,
+) {
+    let (host, lang) = (&props.host, props.lang);
+    {
+        let (painter, window, host) = (painter.clone(), window.setter(), host.clone());
+        use_effect_with(host.clone(), move |_| {
+            let again = host.clone();
+            let paint = move |session: &Session| {
+                let page = painter.borrow_mut().paint(session);
+                if painter.borrow().is_behind {
+                    again.repaint();
+                }
+                if page.is_some() {
+                    window.set(page);
+                }
+            };
+            let guard = host.on_paint(Rc::new(paint));
+            move || drop(guard)
+        });
+    }
+    {
+        let (painter, host, colours) = (painter.clone(), host.clone(), host.colours());
+        let zoomed = window.filter(|(_, until)| *until <= whole);
+        use_effect_with((lanes, lang, colours), move |(lanes, lang, _)| {
+            let mut painter = painter.borrow_mut();
+            painter.lanes = (lanes.width > 0.0).then_some(*lanes);
+            painter.window = zoomed;
+            painter.lang = *lang;
+            painter.lose_head();
+            painter.palette.expire();
+            drop(painter);
+            host.repaint();
+        });
+    }
+}
+
+/// Returns the handler of the zoom buttons, which reports the new visible range to `on_window`.
+fn zoom_handler(host: Host, on_window: Callback<(f64, f64)>, lanes: Lanes, whole: f64) -> Callback<Zoom> {
+    Callback::from(move |zoom: Zoom| {
+        let held = lanes.held(host.read(|session| session.frame().at.0 as f64));
+        on_window.emit(match zoom {
+            Zoom::Fit => (0.0, whole),
+            Zoom::In => lanes.zoomed(ZOOM_STEP, held, whole),
+            Zoom::Out => lanes.zoomed(1.0 / ZOOM_STEP, held, whole),
+        });
+    })
+}
+
+/// Returns the pointer-down, pointer-move and pointer-up handlers of the lanes.
+fn pointer_handlers(scrub: Scrub, tip: &NodeRef, lang: Lang) -> [Callback<PointerEvent>; 3] {
+    let onpointerdown = {
+        let scrub = scrub.clone();
+        Callback::from(move |event: PointerEvent| scrub.down(&event))
+    };
+    let onpointermove = {
+        let (scrub, tip) = (scrub.clone(), tip.clone());
+        Callback::from(move |event: PointerEvent| {
+            scrub.moves(&event);
+            scrub.tell(&event, &tip, lang);
+        })
+    };
+    [onpointerdown, onpointermove, Callback::from(move |event: PointerEvent| scrub.up(&event))]
 }
 
 /// A flag on the timeline where something went wrong.

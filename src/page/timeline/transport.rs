@@ -68,37 +68,7 @@ fn clock(session: &Session) -> Time {
 pub(super) fn Transport(props: &TransportProps) -> Html {
     let TransportProps { host, lang, zoom, zoomed, .. } = props;
     let lang = *lang;
-    let (time, speed, track) = (use_node_ref(), use_node_ref(), use_node_ref());
-    {
-        let (host, time, speed, track) = (host.clone(), time.clone(), speed.clone(), track.clone());
-        use_effect_with((host.clone(), lang), move |_| {
-            let shown = std::cell::RefCell::new((None::<Time>, String::new()));
-            let painter = move |session: &Session| {
-                let mut shown = shown.borrow_mut();
-                let at = clock(session);
-                if shown.0 != Some(at) {
-                    shown.0 = Some(at);
-                    write(&time, &crate::words::moment(at));
-                }
-                let now = session.playback().ratio;
-                let now = match session.playback().speed {
-                    Speed::Ratio(ratio) => ratio,
-                    Speed::Auto => now,
-                };
-                let text = pace(now);
-                if text != shown.1 {
-                    write(&speed, &text);
-                    if let Some(track) = track.cast::<web_sys::HtmlInputElement>() {
-                        track.set_value(&format!("{:.0}", place(now)));
-                    }
-                    dom::set_property(&track, "--fill", &format!("{:.1}%", place(now) / STEPS * 100.0));
-                    shown.1 = text;
-                }
-            };
-            let guard = host.on_paint(Rc::new(painter));
-            move || drop(guard)
-        });
-    }
+    let [time, speed, track] = use_playback_readouts(host, lang);
     let (playing, auto, ratio_now) = host.read(|session| {
         let playback = session.playback();
         (playback.playing, playback.speed == Speed::Auto, playback.ratio)
@@ -182,6 +152,43 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Returns references for the clock, the speed label and the speed slider, and updates them in every animation frame.
+#[hook]
+fn use_playback_readouts(host: &Host, lang: Lang) -> [NodeRef; 3] {
+    let (time, speed, track) = (use_node_ref(), use_node_ref(), use_node_ref());
+    {
+        let (host, time, speed, track) = (host.clone(), time.clone(), speed.clone(), track.clone());
+        use_effect_with((host.clone(), lang), move |_| {
+            let shown = std::cell::RefCell::new((None::<Time>, String::new()));
+            let painter = move |session: &Session| {
+                let mut shown = shown.borrow_mut();
+                let at = clock(session);
+                if shown.0 != Some(at) {
+                    shown.0 = Some(at);
+                    write(&time, &crate::words::moment(at));
+                }
+                let now = session.playback().ratio;
+                let now = match session.playback().speed {
+                    Speed::Ratio(ratio) => ratio,
+                    Speed::Auto => now,
+                };
+                let text = pace(now);
+                if text != shown.1 {
+                    write(&speed, &text);
+                    if let Some(track) = track.cast::<web_sys::HtmlInputElement>() {
+                        track.set_value(&format!("{:.0}", place(now)));
+                    }
+                    dom::set_property(&track, "--fill", &format!("{:.1}%", place(now) / STEPS * 100.0));
+                    shown.1 = text;
+                }
+            };
+            let guard = host.on_paint(Rc::new(painter));
+            move || drop(guard)
+        });
+    }
+    [time, speed, track]
 }
 
 /// Buttons that add a fault at the playhead.

@@ -78,6 +78,15 @@ struct Seen {
 }
 
 impl Seen {
+    /// Returns the comparison whose headline is displayed, unless an answer takes its place.
+    fn headline(&self) -> Option<&Rc<WhatChanged>> {
+        self.headlined.as_ref().filter(|_| self.answer.is_none())
+    }
+
+    fn is_last_step(&self) -> bool {
+        self.telling.as_ref().is_none_or(|telling| telling.place + 1 >= telling.stops)
+    }
+
     fn of(session: &Session, lang: Lang) -> Self {
         let (run, at) = (session.run(), session.frame().at);
         let telling = session.telling(lang);
@@ -148,20 +157,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             }
         });
     }
-    let main = use_node_ref();
-    {
-        // A new sentence is read from its start, so the panel scrolls to the top.
-        let (main, opened) = (main.clone(), ByAddress(host.read(|session| Rc::clone(session.opened()))));
-        let place = seen.telling.as_ref().map(|telling| telling.place);
-        let told = (opened, place, seen.goal.as_ref().map(|trial| trial.beat));
-        // The answer to a change is the exception: the control stays under the finger.
-        let is_answer = seen.has_table;
-        use_effect_with(told, move |_| {
-            if let Some(main) = main.cast::<web_sys::Element>().filter(|_| !is_answer) {
-                main.set_scroll_top(0);
-            }
-        });
-    }
+    let main = use_scroll_reset(host, &seen);
     let (movable, has_votes, has_side) = host.read(|session| {
         let has_side = has_table(session) || session.scenario().has_script();
         (session.may_edit("faults"), votes::are_shown(host, session), has_side)
@@ -223,6 +219,25 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             if has_votes { <Votes ..panel.clone() /> }
         </main>
     }
+}
+
+/// Returns a reference for the main panel, and scrolls that panel to the top whenever a new caption appears.
+#[hook]
+fn use_scroll_reset(host: &Host, seen: &Seen) -> NodeRef {
+    let main = use_node_ref();
+    {
+        let (main, opened) = (main.clone(), ByAddress(host.read(|session| Rc::clone(session.opened()))));
+        let place = seen.telling.as_ref().map(|telling| telling.place);
+        let told = (opened, place, seen.goal.as_ref().map(|trial| trial.beat));
+        // The answer to a change is the exception: the control stays under the finger.
+        let is_answer = seen.has_table;
+        use_effect_with(told, move |_| {
+            if let Some(main) = main.cast::<web_sys::Element>().filter(|_| !is_answer) {
+                main.set_scroll_top(0);
+            }
+        });
+    }
+    main
 }
 
 /// Whether the votes and the strip are wanted: not beside an exercise, and in another page only with all controls.
@@ -298,10 +313,57 @@ fn verdict(question: &Question, answer: Answer, lang: Lang) -> String {
 fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
-    let act = |action: Action| {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(action.clone()))
-    };
+    let (caption, headlined) = (current_caption(host, seen, lang), seen.headline());
+    // The details have a place of their own for the headline.
+    let kept = (seen.goal.is_none() && !seen.playing && headlined.is_none()).then(|| caption.clone());
+    host.read(|session| host.keep_sentence(session, kept));
+    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && headlined.is_none());
+    let question = question.and_then(|telling| telling.ask.as_ref());
+    let answers = question.map(|question| {
+        let answers = host.read(order).into_iter().enumerate().map(|(place, answer_at)| {
+            let (text, host, mode) = (host.authored(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
+            let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
+            html! { <button key={place} class="btn" type="button" {onclick}>{ text }</button> }
+        });
+        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={host.named(&caption.text)}>{ for answers }</div> }
+    });
+    let button = question.is_none().then(|| primary_action(props, seen, next));
+    // The button stays the same element whatever its text, so that it keeps the focus.
+    let button = button.map(|(text, onclick)| {
+        let class = if seen.playing { "btn next" } else { "go" };
+        html! { <button key="main" id="go-on" {class} type="button" {onclick}>{ text }</button> }
+    });
+    let others = secondary_buttons(host, seen, next, lang);
+    // An audience must not see what the speaker has answered before.
+    let is_own_question = props.mode != Mode::Present
+        && headlined.is_none()
+        && seen.telling.as_ref().is_some_and(|telling| telling.ask.is_some());
+    let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
+    let broken = (caption.mood == view::Mood::Broken).then_some("broken");
+    let past_words = (seen.playing && seen.is_past && !seen.is_proving).then_some("past");
+    let long = (caption.text.len() > LONG_BYTES).then_some("long");
+    html! {
+        <>
+            <div class={classes!("say-words", broken, long, past_words, headlined.map(|_| "answer"))}>
+                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={headlined.is_some_and(|changed| changed.is_pending).to_string()}>
+                    <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
+                    <p>{ tied(&caption.small) }</p>
+                    if is_own_question { { host.earlier_answer(&props.panel) } }
+                </div>
+                { for answers }
+                if seen.goal.is_some() && !seen.is_proving { { host.tools(&props.panel, &props.on_mode) } }
+            </div>
+            if seen.has_table { { host.changes(&props.panel) } }
+            <div class="say-do">
+                if seen.goal.is_some() { { host.goal(&props.panel, false) } }
+                <span class="going">{ for others.into_iter().flatten().chain(button) }</span>
+            </div>
+        </>
+    }
+}
+
+/// Returns the caption to display. An answer, the headline of an edit or a goal takes precedence over the narration.
+fn current_caption(host: &Host, seen: &Seen, lang: Lang) -> Caption {
     let mut caption = seen.telling.as_ref().map(|telling| telling.caption.clone()).unwrap_or_default();
     if let Some(trial) = seen.goal.as_ref().filter(|_| !seen.playing || seen.is_proving) {
         let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
@@ -327,8 +389,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
             ..Caption::default()
         };
     }
-    let headlined = seen.headlined.as_ref().filter(|_| seen.answer.is_none());
-    if let Some(changed) = headlined {
+    if let Some(changed) = seen.headline() {
         let mood = if changed.is_alarming { view::Mood::Broken } else { view::Mood::Telling };
         caption = Caption {
             text: changed.headline.get(lang).to_owned(),
@@ -337,43 +398,34 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
             alert: None,
         };
     }
-    // The details have a place of their own for the headline.
-    let kept = (seen.goal.is_none() && !seen.playing && headlined.is_none()).then(|| caption.clone());
-    host.read(|session| host.keep_sentence(session, kept));
-    let is_last = seen.telling.as_ref().is_none_or(|telling| telling.place + 1 >= telling.stops);
-    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && headlined.is_none());
-    let question = question.and_then(|telling| telling.ask.as_ref());
-    let answers = question.map(|question| {
-        let answers = host.read(order).into_iter().enumerate().map(|(place, answer_at)| {
-            let (text, host, mode) = (host.authored(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
-            let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
-            html! { <button key={place} class="btn" type="button" {onclick}>{ text }</button> }
-        });
-        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={host.named(&caption.text)}>{ for answers }</div> }
-    });
-    let open = |next: &Scenario| {
-        let title = in_a_minute(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
-        (say(words::GOAL_NEXT, lang, &[("title", &title)]), act(Action::Open(Box::new(next.clone()), None)))
-    };
-    let button = match (seen.goal.as_ref(), question) {
-        (_, Some(_)) => None,
-        (Some(trial), None) if trial.is_reached() && trial.is_last && !seen.playing => Some(match next {
-            Some(next) => open(next),
-            None => {
-                let (text, shown) = match host.read(is_handout) && !host.is_embedded() {
-                    true => (HAND_IN, Shown::Class(Step::HandIn)),
-                    false => (words::GOAL_MORE, Shown::Gallery),
-                };
-                (text.get(lang).to_owned(), host.shows(shown))
-            }
-        }),
-        (Some(trial), None) if !trial.is_reached() && !seen.playing => {
-            Some((words::WATCH_IT_HAPPEN.get(lang).to_owned(), act(Action::Replay)))
-        }
-        (Some(trial), None) if trial.is_reached() && !seen.playing => {
-            Some((words::GOAL_ON.get(lang).to_owned(), act(Action::Tell(1))))
-        }
-        (None, None) if seen.answer.is_some() || headlined.is_some() => {
+    caption
+}
+
+fn act_on_click(host: &Host, action: Action) -> Callback<MouseEvent> {
+    let host = host.clone();
+    Callback::from(move |_: MouseEvent| host.act(action.clone()))
+}
+
+/// Returns the label and the click handler of the button that opens the next lesson.
+fn next_lesson_action(host: &Host, next: &Scenario, lang: Lang) -> (String, Callback<MouseEvent>) {
+    let title = in_a_minute(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
+    (
+        say(words::GOAL_NEXT, lang, &[("title", &title)]),
+        act_on_click(host, Action::Open(Box::new(next.clone()), None)),
+    )
+}
+
+/// Returns the label and the click handler of the main button, which is shown unless a question awaits an answer.
+fn primary_action(
+    props: &WatchProps,
+    seen: &Seen,
+    next: Option<&Scenario>,
+) -> (String, Callback<MouseEvent>) {
+    let (host, lang, headlined) = (&props.panel.host, props.panel.lang, seen.headline());
+    let button =
+        |label: quorate::model::Text, action| (label.get(lang).to_owned(), act_on_click(host, action));
+    match &seen.goal {
+        None if seen.answer.is_some() || headlined.is_some() => {
             let (host, from) =
                 (host.clone(), headlined.and_then(|changed| changed.comparison.first_new_fault()));
             let again = Callback::from(move |_: MouseEvent| {
@@ -381,35 +433,43 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
                 host.act(Action::Seek(from.max(host.read(|session| session.scenario().start))));
                 host.act(Action::Play);
             });
-            Some((words::WATCH_IT_HAPPEN.get(lang).to_owned(), again))
+            (words::WATCH_IT_HAPPEN.get(lang).to_owned(), again)
         }
-        (None, None) if !seen.playing && !is_last && seen.telling.as_ref().is_some_and(is_wrong) => {
+        None if !seen.playing && !seen.is_last_step() && seen.telling.as_ref().is_some_and(is_wrong) => {
             let resumes = !seen.at_end && props.mode != Mode::Present;
-            Some((
-                words::GOAL_ON.get(lang).to_owned(),
-                act(if resumes { Action::Play } else { Action::Tell(1) }),
-            ))
+            button(words::GOAL_ON, if resumes { Action::Play } else { Action::Tell(1) })
         }
-        (None, None) if seen.left => Some((words::GOAL_TRY.get(lang).to_owned(), act(Action::Tell(0)))),
-        (None, None) if seen.fresh && !seen.playing => {
+        None if seen.left => button(words::GOAL_TRY, Action::Tell(0)),
+        _ if seen.playing => button(words::WATCH_NEXT, Action::Tell(1)),
+        Some(trial) if !trial.is_reached() => button(words::WATCH_IT_HAPPEN, Action::Replay),
+        Some(trial) if !trial.is_last => button(words::GOAL_ON, Action::Tell(1)),
+        Some(_) => match next {
+            Some(next) => next_lesson_action(host, next, lang),
+            None => {
+                let (text, shown) = match host.read(is_handout) && !host.is_embedded() {
+                    true => (HAND_IN, Shown::Class(Step::HandIn)),
+                    false => (words::GOAL_MORE, Shown::Gallery),
+                };
+                (text.get(lang).to_owned(), host.shows(shown))
+            }
+        },
+        None if seen.fresh => {
             let s = host.read(|session| session.telling_seconds(lang)).to_string();
-            Some((say(words::WATCH_START, lang, &[("n", &s)]), act(Action::Play)))
+            (say(words::WATCH_START, lang, &[("n", &s)]), act_on_click(host, Action::Play))
         }
-        (None, None) if !seen.playing && seen.at_end => {
-            Some((words::WATCH_AGAIN.get(lang).to_owned(), act(Action::Play)))
-        }
-        (None, None) if !seen.playing => Some((words::WATCH_PLAY.get(lang).to_owned(), act(Action::Play))),
-        (_, None) => Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1)))),
-    };
-    // The button stays the same element whatever its text, so that it keeps the focus.
-    let button = button.map(|(text, onclick)| {
-        let class = if seen.playing { "btn next" } else { "go" };
-        html! { <button key="main" id="go-on" {class} type="button" {onclick}>{ text }</button> }
-    });
+        None if seen.at_end => button(words::WATCH_AGAIN, Action::Play),
+        None => button(words::WATCH_PLAY, Action::Play),
+    }
+}
+
+/// Renders the buttons that precede the main button, in display order.
+fn secondary_buttons(host: &Host, seen: &Seen, next: Option<&Scenario>, lang: Lang) -> [Option<Html>; 7] {
+    let act = |action| act_on_click(host, action);
+    let (headlined, is_last) = (seen.headline(), seen.is_last_step());
     let on = if seen.left && !is_last {
         Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1))))
     } else {
-        next.filter(|_| seen.goal.is_none()).map(open)
+        next.filter(|_| seen.goal.is_none()).map(|next| next_lesson_action(host, next, lang))
     };
     let on = on.map(|(text, onclick)| {
         html! { <button key="on" class="btn" type="button" {onclick}>{ text }</button> }
@@ -450,30 +510,5 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         let name = words::WATCH_PAUSE.get(lang);
         html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
     });
-    // An audience must not see what the speaker has answered before.
-    let is_own_question = props.mode != Mode::Present
-        && headlined.is_none()
-        && seen.telling.as_ref().is_some_and(|telling| telling.ask.is_some());
-    let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
-    let broken = (caption.mood == view::Mood::Broken).then_some("broken");
-    let past_words = (seen.playing && seen.is_past && !seen.is_proving).then_some("past");
-    let long = (caption.text.len() > LONG_BYTES).then_some("long");
-    html! {
-        <>
-            <div class={classes!("say-words", broken, long, past_words, headlined.map(|_| "answer"))}>
-                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={headlined.is_some_and(|changed| changed.is_pending).to_string()}>
-                    <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
-                    <p>{ tied(&caption.small) }</p>
-                    if is_own_question { { host.earlier_answer(&props.panel) } }
-                </div>
-                { for answers }
-                if seen.goal.is_some() && !seen.is_proving { { host.tools(&props.panel, &props.on_mode) } }
-            </div>
-            if seen.has_table { { host.changes(&props.panel) } }
-            <div class="say-do">
-                if seen.goal.is_some() { { host.goal(&props.panel, false) } }
-                <span class="going">{ for undo.into_iter().chain(before).chain(pause).chain(past).chain(back).chain(replay).chain(on).chain(button) }</span>
-            </div>
-        </>
-    }
+    [undo, before, pause, past, back, replay, on]
 }

@@ -319,34 +319,10 @@ impl Grading {
 
     fn grade_link(&mut self, place: usize, link: usize) -> Result<(), Words> {
         let signature = self.signature(self.rows[place].person);
-        let (entry, row) = (&self.entries[place], &self.rows[place]);
+        self.check_signer(place, link)?;
+        let row = &self.rows[place];
         let handed = row.links[link].as_ref().map_err(Words::clone)?;
         let (lesson, person) = (&self.grades.lesson, &mut self.grades.people[row.person]);
-        if let Some(handout) = handed.handout().filter(|handout| !is_same_name(&handout.student, &entry.name))
-        {
-            let student = &handout.student;
-            if !student.is_empty() {
-                person.signed.clone_from(student);
-            }
-            let has_it = |other: &Row| {
-                other.links.iter().flatten().filter_map(Handed::handout).any(|own| own.student == *student)
-            };
-            if handout.varies && !entry.may_sign(student) {
-                return Err(words!(
-                    "this submission was made under the name “{student}” and only counts for that student.",
-                    student
-                ));
-            }
-            let mut others =
-                self.rows.iter().zip(&self.entries).filter(|(other, _)| other.person != row.person);
-            if handout.varies && others.any(|(other, entry)| has_it(other) && entry.may_sign(student)) {
-                return Err(words!(
-                    "several students submitted work under the name “{student}”. It only counts for the \
-                     student whose name matches exactly.",
-                    student
-                ));
-            }
-        }
         if self.varies && !handed.handout().is_some_and(|handout| handout.varies) {
             return Err(words!(
                 "unlike the other submissions, this one was not made from a personalised copy of the \
@@ -421,6 +397,39 @@ impl Grading {
             ));
         }
         person.is_graded = true;
+        Ok(())
+    }
+
+    /// Records the name in a submission if it differs from the student's, and rejects another student's personalised copy.
+    fn check_signer(&mut self, place: usize, link: usize) -> Result<(), Words> {
+        let (entry, row) = (&self.entries[place], &self.rows[place]);
+        let handed = row.links[link].as_ref().map_err(Words::clone)?;
+        let person = &mut self.grades.people[row.person];
+        if let Some(handout) = handed.handout().filter(|handout| !is_same_name(&handout.student, &entry.name))
+        {
+            let student = &handout.student;
+            if !student.is_empty() {
+                person.signed.clone_from(student);
+            }
+            let has_it = |other: &Row| {
+                other.links.iter().flatten().filter_map(Handed::handout).any(|own| own.student == *student)
+            };
+            if handout.varies && !entry.may_sign(student) {
+                return Err(words!(
+                    "this submission was made under the name “{student}” and only counts for that student.",
+                    student
+                ));
+            }
+            let mut others =
+                self.rows.iter().zip(&self.entries).filter(|(other, _)| other.person != row.person);
+            if handout.varies && others.any(|(other, entry)| has_it(other) && entry.may_sign(student)) {
+                return Err(words!(
+                    "several students submitted work under the name “{student}”. It only counts for the \
+                     student whose name matches exactly.",
+                    student
+                ));
+            }
+        }
         Ok(())
     }
 }

@@ -295,26 +295,13 @@ impl Part {
                 });
                 continue;
             }
-            let is_useful = match doing {
-                Doing::Read | Doing::Has(_) => false,
-                Doing::Write(value) | Doing::Cas { value, .. } | Doing::Both { value, .. } => {
-                    wanted.as_ref().is_none_or(|wanted| wanted.contains(&value))
-                }
-                Doing::Append(_) | Doing::Put(_) | Doing::Take | Doing::Add(_) | Doing::Remove(_) => true,
-                Doing::Acquire | Doing::Release | Doing::Return(_) | Doing::Tree(_) => true,
-            };
-            if !is_useful {
+            if !Self::can_affect_replies(doing, |value| {
+                wanted.as_ref().is_none_or(|all| all.contains(&value))
+            }) {
                 continue;
             }
             let process = if owned { process } else { 0 };
-            let free = free(*place)
-                && match doing {
-                    Doing::Read | Doing::Write(_) | Doing::Cas { .. } | Doing::Both { .. } => true,
-                    Doing::Add(_) | Doing::Remove(_) | Doing::Has(_) => true,
-                    Doing::Release | Doing::Return(_) | Doing::Tree(_) => true,
-                    Doing::Acquire => !object.model().has_tokens(),
-                    Doing::Append(_) | Doing::Put(_) | Doing::Take => false,
-                };
+            let free = free(*place) && Self::may_repeat(&object, doing);
             let kind = *known.entry((process, key, doing, free)).or_insert(kinds.len());
             if kind == kinds.len() {
                 kinds.push(Kind { process, key, doing, free, calls: Vec::new(), rank });
@@ -338,10 +325,7 @@ impl Part {
             }
             at[entry(*number, *is_return) as usize] = *time;
         }
-        let mut soonest = vec![u64::MAX; returned.len() + 1];
-        for number in (0..returned.len()).rev() {
-            soonest[number] = soonest[number + 1].min(at[entry(number as u32, false) as usize]);
-        }
+        let soonest = Self::earliest_calls(&at, returned.len());
         let returns = times.iter().filter(|(_, is_return, _)| *is_return);
         let mut returns = returns.map(|(_, _, number)| (*number, returned[*number as usize].place));
         let growth = Growth::new(&object, calls, &places, &mut returns);
@@ -366,6 +350,36 @@ impl Part {
             tried: None,
             looks: 0,
         }
+    }
+
+    /// Returns whether an operation that never returned could explain the reply to another one.
+    fn can_affect_replies(doing: Doing, is_observed: impl Fn(Datum) -> bool) -> bool {
+        match doing {
+            Doing::Read | Doing::Has(_) => false,
+            Doing::Write(value) | Doing::Cas { value, .. } | Doing::Both { value, .. } => is_observed(value),
+            Doing::Append(_) | Doing::Put(_) | Doing::Take | Doing::Add(_) | Doing::Remove(_) => true,
+            Doing::Acquire | Doing::Release | Doing::Return(_) | Doing::Tree(_) => true,
+        }
+    }
+
+    /// Returns whether applying an operation any number of times leads to a finite number of states.
+    fn may_repeat(object: &Object, doing: Doing) -> bool {
+        match doing {
+            Doing::Read | Doing::Write(_) | Doing::Cas { .. } | Doing::Both { .. } => true,
+            Doing::Add(_) | Doing::Remove(_) | Doing::Has(_) => true,
+            Doing::Release | Doing::Return(_) | Doing::Tree(_) => true,
+            Doing::Acquire => !object.model().has_tokens(),
+            Doing::Append(_) | Doing::Put(_) | Doing::Take => false,
+        }
+    }
+
+    /// Returns, for each of `count` completed operations, the earliest call time among it and the operations after it.
+    fn earliest_calls(at: &[u64], count: usize) -> Vec<u64> {
+        let mut soonest = vec![u64::MAX; count + 1];
+        for number in (0..count).rev() {
+            soonest[number] = soonest[number + 1].min(at[entry(number as u32, false) as usize]);
+        }
+        soonest
     }
 
     /// Returns the object, for the next search.

@@ -105,32 +105,13 @@ impl Hands {
 
 #[component]
 fn Sequence(props: &SequenceProps) -> Html {
-    let SequenceProps { host, lang, side, told, size, .. } = props;
+    let SequenceProps { host, lang, .. } = props;
     let (strip, latest) = (use_mut_ref(Strip::default), use_mut_ref(|| props.clone()));
     latest.replace(props.clone());
     let open = use_state_eq(|| None::<Open>);
     let hands =
         Hands { props: latest, strip: Rc::clone(&strip), open: open.setter(), again: use_force_update() };
-    {
-        let hands = hands.clone();
-        use_effect_with((), move |()| {
-            let (host, scroller) = (hands.host(), hands.strip.borrow().scroller.cast::<Element>());
-            let painting = hands.clone();
-            let painter = host.on_paint(Rc::new(move |_: &Session| painting.change(Strip::is_due)));
-            let on_wheel =
-                move |event: Event| event.dyn_ref().into_iter().for_each(|event| hands.on_wheel(event));
-            let wheel = scroller.map(|scroller| Grip::new(&scroller, "wheel", on_wheel));
-            move || {
-                drop((painter, wheel));
-                host.state::<ChosenRound>().0.take();
-                host.refresh();
-            }
-        });
-    }
-    {
-        let strip = Rc::clone(&strip);
-        use_effect(move || strip.borrow_mut().place());
-    }
+    use_painting_and_scrolling(&hands);
     let on_deed = {
         let hands = hands.clone();
         use_callback((), move |deed, ()| {
@@ -155,37 +136,11 @@ fn Sequence(props: &SequenceProps) -> Html {
         (area, strip.sequence().filter(|_| may_move).map(|sequence| sequence.crashes()), selection)
     });
     let strip = strip.borrow();
-    let (votes, wanted) = (strip.votes(), strip.first_height);
-    {
-        let host = host.clone();
-        use_effect_with((votes, wanted), move |_| {
-            host.state::<ChosenRound>().0.set(votes);
-            host.state::<WantedHeight>().0.set(wanted);
-            host.refresh();
-        });
-    }
+    use_shared_layout(host, &strip);
     if open.is_some() && area.is_none() {
         open.set(None);
     }
-    let menu = area.zip(open.as_ref()).map(|(area, Open { about, from })| {
-        let (hands, focus) = (hands.clone(), from.clone());
-        let close = Callback::from(move |()| {
-            focus.iter().for_each(|from| _ = from.focus());
-            hands.tap(None, focus.clone());
-        });
-        let (sides, by_key, turn) = (Vec::new(), from.is_some(), Callback::noop());
-        host.answer(&Place {
-            about: *about,
-            side: *side,
-            area,
-            size: *size,
-            sides,
-            told: *told,
-            by_key,
-            close,
-            turn,
-        })
-    });
+    let menu = area.zip(open.as_ref()).map(|(area, open)| context_menu(props, &hands, open, area));
     let listener = |heard: fn(&Hands, &MouseEvent)| {
         let hands = hands.clone();
         Callback::from(move |event: MouseEvent| heard(&hands, &event))
@@ -199,21 +154,7 @@ fn Sequence(props: &SequenceProps) -> Html {
         let hands = hands.clone();
         move |_: Event| hands.change(Strip::on_scroll)
     };
-    let onkeydown = {
-        let hands = hands.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" && hands.strip.borrow().chosen.is_some() {
-                event.stop_propagation();
-                hands.tap(None, event.target_dyn_into());
-            }
-        }
-    };
-    let jump = |name: Text, which: Icon, is_there: bool, to_end: bool| {
-        let hands = hands.clone();
-        let onclick = move |_| hands.change(|strip, session, props| strip.jump(to_end, session, props));
-        let name = name.get(*lang);
-        html! { <button type="button" title={name} aria-label={name} aria-disabled={is_there.to_string()} {onclick}>{ icon(which) }</button> }
-    };
+    let onkeydown = deselect_on_escape(hands.clone());
     let Some(sequence) = strip.sequence() else { return Html::default() };
     let (drawing, zoom, (wide, high)) = (&strip.drawing, sequence.zoom(), sequence.size());
     let chosen =
@@ -245,8 +186,8 @@ fn Sequence(props: &SequenceProps) -> Html {
                 <div class="sq-foot">
                     <svg aria-hidden="true"><g transform={scale}>{ element(sequence.key()) }</g></svg>
                     if !sequence.wraps() {
-                        { jump(words::SCROLL_TO_START, Icon::First, strip.is_at_start(), false) }
-                        { jump(words::SCROLL_TO_NOW, Icon::Last, strip.is_following(), true) }
+                        { jump_button(&hands, words::SCROLL_TO_START, Icon::First, strip.is_at_start(), false) }
+                        { jump_button(&hands, words::SCROLL_TO_NOW, Icon::Last, strip.is_following(), true) }
                     }
                 </div>
                 <ol class="unseen" aria-label={words::ROUNDS.get(*lang)}>
@@ -256,4 +197,76 @@ fn Sequence(props: &SequenceProps) -> Html {
             <div class="pic-over">{ for menu }</div>
         </>
     }
+}
+
+/// Updates the diagram in every animation frame, handles the mouse wheel, and positions the diagram after each render.
+#[hook]
+fn use_painting_and_scrolling(hands: &Hands) {
+    let strip = Rc::clone(&hands.strip);
+    let hands = hands.clone();
+    use_effect_with((), move |()| {
+        let (host, scroller) = (hands.host(), hands.strip.borrow().scroller.cast::<Element>());
+        let painting = hands.clone();
+        let painter = host.on_paint(Rc::new(move |_: &Session| painting.change(Strip::is_due)));
+        let on_wheel =
+            move |event: Event| event.dyn_ref().into_iter().for_each(|event| hands.on_wheel(event));
+        let wheel = scroller.map(|scroller| Grip::new(&scroller, "wheel", on_wheel));
+        move || {
+            drop((painter, wheel));
+            host.state::<ChosenRound>().0.take();
+            host.refresh();
+        }
+    });
+    use_effect(move || strip.borrow_mut().place());
+}
+
+/// Shares the votes of the selected round and the diagram's preferred height with the other panels.
+#[hook]
+fn use_shared_layout(host: &Host, strip: &Strip) {
+    let (votes, wanted) = (strip.votes(), strip.first_height);
+    let host = host.clone();
+    use_effect_with((votes, wanted), move |_| {
+        host.state::<ChosenRound>().0.set(votes);
+        host.state::<WantedHeight>().0.set(wanted);
+        host.refresh();
+    });
+}
+
+/// Renders the open menu next to its subject, which occupies `area`.
+fn context_menu(props: &SequenceProps, hands: &Hands, Open { about, from }: &Open, area: [f64; 4]) -> Html {
+    let SequenceProps { host, side, told, size, .. } = props;
+    let (hands, focus) = (hands.clone(), from.clone());
+    let close = Callback::from(move |()| {
+        focus.iter().for_each(|from| _ = from.focus());
+        hands.tap(None, focus.clone());
+    });
+    let (sides, by_key, turn) = (Vec::new(), from.is_some(), Callback::noop());
+    host.answer(&Place {
+        about: *about,
+        side: *side,
+        area,
+        size: *size,
+        sides,
+        told: *told,
+        by_key,
+        close,
+        turn,
+    })
+}
+
+fn deselect_on_escape(hands: Hands) -> impl Fn(KeyboardEvent) {
+    move |event: KeyboardEvent| {
+        if event.key() == "Escape" && hands.strip.borrow().chosen.is_some() {
+            event.stop_propagation();
+            hands.tap(None, event.target_dyn_into());
+        }
+    }
+}
+
+/// Renders a button that scrolls to the start of the diagram or to the playhead.
+fn jump_button(hands: &Hands, name: Text, which: Icon, is_there: bool, to_end: bool) -> Html {
+    let name = name.get(hands.props.borrow().lang);
+    let hands = hands.clone();
+    let onclick = move |_| hands.change(|strip, session, props| strip.jump(to_end, session, props));
+    html! { <button type="button" title={name} aria-label={name} aria-disabled={is_there.to_string()} {onclick}>{ icon(which) }</button> }
 }

@@ -112,21 +112,7 @@ impl Canvas<'_> {
         };
         let is_crowded = all.iter().filter(is_shown).count() as f64 * PITCH * radius > self.lanes.span();
         let (mut marked, mut shapes) = (Vec::<(f64, Look, &Request)>::new(), Vec::new());
-        // A few requests all get a mark, which moves to the right if the one before is in its way.
-        let mut places = Vec::<(&Request, f64)>::new();
-        for request in run
-            .requests
-            .iter()
-            .filter(|one| all.len() <= FEW && self.lanes.shows(one.operation.called.0 as f64))
-        {
-            let least = places.last().map_or(0.0, |(_, x)| x + PITCH * radius + 0.5);
-            places.push((request, self.x(request.operation.called).max(least)));
-        }
-        let mut limit = self.lanes.width - radius;
-        for (_, x) in places.iter_mut().rev() {
-            *x = x.min(limit);
-            limit = *x - PITCH * radius - 0.5;
-        }
+        let places = self.spread_marks(run, radius);
         let mut ticked = Vec::new();
         let alike = || all.chunk_by(|one, next| one.0 == next.0);
         for group in alike() {
@@ -206,5 +192,25 @@ impl Canvas<'_> {
             ("", text!("Requests"))
         };
         self.row(class, title.get(lang), items, shapes)
+    }
+
+    /// Returns an x coordinate for each visible request, shifted so that no marks overlap. The list is empty if the run
+    /// has too many requests to give each a mark.
+    fn spread_marks<'r>(&self, run: &'r RunSummary, radius: f64) -> Vec<(&'r Request, f64)> {
+        let mut places = Vec::<(&Request, f64)>::new();
+        for request in run
+            .requests
+            .iter()
+            .filter(|one| run.requests.len() <= FEW && self.lanes.shows(one.operation.called.0 as f64))
+        {
+            let least = places.last().map_or(0.0, |(_, x)| x + PITCH * radius + 0.5);
+            places.push((request, self.x(request.operation.called).max(least)));
+        }
+        let mut limit = self.lanes.width - radius;
+        for (_, x) in places.iter_mut().rev() {
+            *x = x.min(limit);
+            limit = *x - PITCH * radius - 0.5;
+        }
+        places
     }
 }

@@ -25,6 +25,7 @@ use quorate::sim::{FaultSpec, FaultType};
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
 use shapes::{BAND, fits, frame_shape, range_shape};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -270,45 +271,7 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
         let text = say(text, lang, &[("n", &number(found.err().unwrap_or(0.0) * 100.0, 0))]);
         return html! { <div {class} role="group" aria-label={title} aria-busy={(!is_large).to_string()}><p>{ text }</p></div> };
     }
-    let follow = {
-        let (band, svg, gesture, hovered) =
-            (Rc::clone(&band), svg.clone(), gesture.clone(), hovered.setter());
-        move |event: PointerEvent| {
-            let left =
-                svg.cast::<web_sys::Element>().map_or(0.0, |svg| svg.get_bounding_client_rect().left());
-            let reach = if event.pointer_type() == "touch" { SNAP.1 } else { SNAP.0 };
-            let (found, gesture) = (band.at(f64::from(event.client_x()) - left, reach), *gesture.borrow());
-            hovered.set(found.filter(|_| gesture.is_none()).map(|(index, _)| index));
-            if let Some((_, value)) = found.filter(|_| gesture.is_some()) {
-                band.host.set(parameter, value, gesture);
-            }
-        }
-    };
-    let onpointerdown = {
-        let (host, gesture, follow) = (host.clone(), gesture.clone(), follow.clone());
-        move |event: PointerEvent| {
-            if event.button() == 0 {
-                capture(&event);
-                gesture.replace(Some(host.gesture()));
-                host.handle(parameter, true);
-                // A finger may be about to scroll the page.
-                if event.pointer_type() != "touch" {
-                    follow(event);
-                }
-            }
-        }
-    };
-    let release = {
-        let (host, follow) = (host.clone(), follow.clone());
-        Callback::from(move |event: PointerEvent| {
-            if event.type_() == "pointerup" {
-                follow(event);
-            }
-            if gesture.take().is_some() {
-                host.handle(parameter, false);
-            }
-        })
-    };
+    let [onpointerdown, follow, release] = pointer_handlers(&band, &svg, gesture, hovered.setter());
     let onkeydown = {
         let band = Rc::clone(&band);
         move |event: KeyboardEvent| {
@@ -358,4 +321,54 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
             </div>
         </div>
     }
+}
+
+/// Returns the pointer-down, pointer-move and pointer-up handlers. Dragging sets the parameter, and hovering selects
+/// the range that the legend describes.
+fn pointer_handlers(
+    band: &Rc<Band>,
+    svg: &NodeRef,
+    gesture: Rc<RefCell<Option<u32>>>,
+    hovered: UseStateSetter<Option<usize>>,
+) -> [Callback<PointerEvent>; 3] {
+    let (host, parameter) = (&band.host, band.parameter);
+    let follow = {
+        let (band, svg, gesture) = (Rc::clone(band), svg.clone(), gesture.clone());
+        move |event: PointerEvent| {
+            let left =
+                svg.cast::<web_sys::Element>().map_or(0.0, |svg| svg.get_bounding_client_rect().left());
+            let reach = if event.pointer_type() == "touch" { SNAP.1 } else { SNAP.0 };
+            let (found, gesture) = (band.at(f64::from(event.client_x()) - left, reach), *gesture.borrow());
+            hovered.set(found.filter(|_| gesture.is_none()).map(|(index, _)| index));
+            if let Some((_, value)) = found.filter(|_| gesture.is_some()) {
+                band.host.set(parameter, value, gesture);
+            }
+        }
+    };
+    let onpointerdown = {
+        let (host, gesture, follow) = (host.clone(), gesture.clone(), follow.clone());
+        move |event: PointerEvent| {
+            if event.button() == 0 {
+                capture(&event);
+                gesture.replace(Some(host.gesture()));
+                host.handle(parameter, true);
+                // A finger may be about to scroll the page.
+                if event.pointer_type() != "touch" {
+                    follow(event);
+                }
+            }
+        }
+    };
+    let release = {
+        let (host, follow) = (host.clone(), follow.clone());
+        Callback::from(move |event: PointerEvent| {
+            if event.type_() == "pointerup" {
+                follow(event);
+            }
+            if gesture.take().is_some() {
+                host.handle(parameter, false);
+            }
+        })
+    };
+    [onpointerdown.into(), follow.into(), release]
 }

@@ -7,7 +7,7 @@ use super::room::{LINE, Placement, Request, Room};
 use super::{Sight, Target, Thing};
 use crate::draw::{Colour, Letters, Line, Pen, Shape};
 use crate::model::{Fact, NodeId, Span, Time, Tone, said};
-use crate::sim::{Detail, Flight, Health, Kind, Loss, MessageName};
+use crate::sim::{Detail, Flight, Health, Kind, Loss, MessageName, Record};
 use crate::view::scene::clients::Errand;
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, beside, direction, distance};
 use crate::view::scene::places::Places;
@@ -132,24 +132,11 @@ impl Arrows {
         };
         self.is_crowded = noted().count() > most;
         let (trace, mut all) = (sight.run.trace(), Vec::new());
-        // The message that has caused the moment on show.
-        if let Some(last) = trace.event(frame.event).first().filter(|last| last.at() == frame.at) {
-            let now = trace.records_until(frame.event);
-            let records = trace.records()[now.saturating_sub(RECORDS_BACK)..now]
-                .iter()
-                .rev()
-                .take_while(|record| record.at() == frame.at);
-            let mut arrivals =
-                records.filter(|record| record.kind == Kind::Arrive && record.node == last.node);
-            let arrived = arrivals.find(|record| record.peer != record.node);
-            if let Some((record, fact)) =
-                arrived.and_then(|record| Some((record, trace.sending(record)?.sends()?)))
-            {
-                let arrow =
-                    message(record.peer, record.node, &fact, (frame.at, frame.at + Span(1)), Motion::Arrived);
-                let is_narrated = (scene.has_voters || sight.is_blamed) && sight.shown.contains(record.node);
-                all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey || is_narrated));
-            }
+        if let Some((record, fact)) = Self::triggering_message(sight) {
+            let arrow =
+                message(record.peer, record.node, &fact, (frame.at, frame.at + Span(1)), Motion::Arrived);
+            let is_narrated = (scene.has_voters || sight.is_blamed) && sight.shown.contains(record.node);
+            all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey || is_narrated));
         }
         // A message that is dropped is gone at once, so its cross stays for a while.
         let (stays, now) = (Span(ERRAND.0 * ANSWER_STAYS), trace.records_until(frame.event));
@@ -192,6 +179,20 @@ impl Arrows {
             all.push(arrow);
         }
         self.all = all;
+    }
+
+    /// Returns the arrival record and the content of the message from another node that caused the displayed event.
+    fn triggering_message<'a>(sight: &'a Sight) -> Option<(&'a Record, Fact)> {
+        let (trace, frame) = (sight.run.trace(), sight.frame);
+        let last = trace.event(frame.event).first().filter(|last| last.at() == frame.at)?;
+        let now = trace.records_until(frame.event);
+        let records = trace.records()[now.saturating_sub(RECORDS_BACK)..now]
+            .iter()
+            .rev()
+            .take_while(|record| record.at() == frame.at);
+        let mut arrivals = records.filter(|record| record.kind == Kind::Arrive && record.node == last.node);
+        let arrival = arrivals.find(|record| record.peer != record.node)?;
+        Some((arrival, trace.sending(arrival)?.sends()?))
     }
 
     /// Adds the arrows to the lines that labels avoid.

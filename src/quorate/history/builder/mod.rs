@@ -271,7 +271,24 @@ impl Builder {
             ));
         };
         let told = self.told(event, place)?;
+        self.check_response(event, &self.drafts[place])?;
         let draft = &mut self.drafts[place];
+        draft.lines.1 = Some(event.line);
+        if let Some(version) = event.version {
+            self.versions.insert(place, version);
+        }
+        match told {
+            Some(Answer::Value(value)) if draft.call.doing == Doing::Write(value) => {
+                draft.call.returned = Some((self.clock, Answer::Done));
+            }
+            Some(answer) => draft.call.returned = Some((self.clock, answer)),
+            None => draft.void = event.kind == Type::Fail,
+        }
+        Ok(())
+    }
+
+    /// Checks that a response has the same function, key and arguments as its call, and a type that the function allows.
+    fn check_response(&self, event: &Event<'_>, draft: &Draft) -> Result<(), BadHistory> {
         if draft.function != event.function {
             let (called, returned, line) = (draft.function.name(), event.function.name(), draft.lines.0);
             return Err(BadHistory::at(
@@ -345,17 +362,6 @@ impl Builder {
             if !is_same {
                 return Err(not_the_same(event.line, draft.lines.0, event.function));
             }
-        }
-        draft.lines.1 = Some(event.line);
-        if let Some(version) = event.version {
-            self.versions.insert(place, version);
-        }
-        match told {
-            Some(Answer::Value(value)) if draft.call.doing == Doing::Write(value) => {
-                draft.call.returned = Some((self.clock, Answer::Done));
-            }
-            Some(answer) => draft.call.returned = Some((self.clock, answer)),
-            None => draft.void = event.kind == Type::Fail,
         }
         Ok(())
     }

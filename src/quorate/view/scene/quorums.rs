@@ -130,18 +130,7 @@ pub(super) fn of(
             sides.iter().all(|side| [NodeSet::EMPTY, members].contains(&side.nodes.and(members)))
         };
         let last = done.last().filter(|last| is_whole(last.members) && last.members.and(lost).is_empty());
-        let stays = last.filter(|last| {
-            let has_just_begun = |votes: &Votes| {
-                votes.by == last.by && votes.members.len() == 1 && frame.at < last.at + LINGER
-            };
-            // Its node may have begun the next one, for which nobody has said yes yet, or have crashed with it.
-            let by = &frame.nodes[last.by.index()];
-            let has_more =
-                by.health == Health::Crashed && last.slots.is_some_and(|(_, slot)| slot.0 < by.last);
-            let has_let_go = is_client(words, last.by) && words.run.inspect(last.by).lease.is_none();
-            let is_past = (by.gathering.is_some() || has_more || has_let_go) && frame.at >= last.at + LINGER;
-            last.at == frame.at || open.first().map_or(!is_past, has_just_begun)
-        });
+        let stays = last.filter(|last| stays_visible(words, frame, last, &open));
         let Some(now) = stays.map(|last| Votes::from(*last)).or(open.first().copied()) else { continue };
         if now.slot.is_some() && words.layout.logs == Logs::Hidden {
             continue;
@@ -188,6 +177,18 @@ pub(super) fn of(
         other.into_iter().chain([worded(words, frame, &now)]).for_each(|quorum| out.add(quorum));
     }
     out
+}
+
+/// Returns whether the last complete quorum is still drawn, instead of one of the `open` ones that are being gathered.
+fn stays_visible(words: &Wording, frame: &Frame, last: &Gathered, open: &[Votes]) -> bool {
+    let has_just_begun =
+        |votes: &Votes| votes.by == last.by && votes.members.len() == 1 && frame.at < last.at + LINGER;
+    // Its node may have begun the next one, for which nobody has said yes yet, or have crashed with it.
+    let by = &frame.nodes[last.by.index()];
+    let has_more = by.health == Health::Crashed && last.slots.is_some_and(|(_, slot)| slot.0 < by.last);
+    let has_let_go = is_client(words, last.by) && words.run.inspect(last.by).lease.is_none();
+    let is_past = (by.gathering.is_some() || has_more || has_let_go) && frame.at >= last.at + LINGER;
+    last.at == frame.at || open.first().map_or(!is_past, has_just_begun)
 }
 
 /// The last primary component, in a protocol that counts against that: the one of the latest epoch. If a node leads
