@@ -19,7 +19,7 @@ const fn is_read(op: Op) -> bool {
     matches!(op, Op::Read { .. })
 }
 
-/// The replies of a step, each with the request and the step in which that reached the node.
+/// Returns each client reply that a step sends, with the request and the step that received the request.
 fn replies<'a>(
     history: &History<'a>,
     step: &'a Step,
@@ -60,11 +60,13 @@ fn confirmations<'a>(history: &History<'a>, arrival: &'a Step, step: &'a Step) -
     })
 }
 
+/// Returns whether the node has committed an entry of its current term.
 fn has_own_commit(step: &Step) -> bool {
     step.after.log.term(step.after.commit).is_some_and(|term| term.0 == step.after.term)
 }
 
-/// Whether a write is committed twice, and that can explain the wrong reply. A solution may detect duplicates.
+/// Returns whether a write was committed twice and could have caused the wrong reply. A duplicate entry alone proves
+/// nothing, because the script may skip duplicates.
 fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
     let wrong = violating(history);
     let reply = history.all().flat_map(|it| &it.replies).rfind(|it| Some(it.request) == wrong);
@@ -73,7 +75,8 @@ fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
         && last.is_some_and(|it| operations(&it.log, it.commit).filter(|it| *it == op).count() > 1)
 }
 
-/// A reply or a redirect for a request whose entry is not committed.
+/// Detects a reply to a request whose log entry is not committed, or a redirect of a write that is already in the
+/// log.
 pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     if history.violation.is_some() && violating(history).is_none() {
         return None;
@@ -121,7 +124,7 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<F
     })
 }
 
-/// A read that bypasses the log without the checks that make this safe.
+/// Detects a read that is served without a log entry and without the leadership checks of Raft, §8.
 pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (reply, _, arrival) = replies(history, step).find(|(reply, _, arrival)| {
         let is_meant = history.violation.is_none() || violating(history) == Some(reply.request);
@@ -206,7 +209,7 @@ fn operations(log: &Log, last: Index) -> impl Iterator<Item = Op> {
     log.iter_from(Index(1)).take(last.0 as usize).map(|entry| entry.command.op)
 }
 
-/// A reply that does not follow from the committed log or, on a single node, from the earlier requests.
+/// Detects a reply that contradicts the committed log or, on a single node, the earlier requests.
 pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let wrong = violating(history)?;
     let (reply, Command { op, .. }, arrival) = replies(history, step)
@@ -271,6 +274,7 @@ pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a Step) -> Option<
     Some(Finding::new(step, fact, rule).detail(last).detail(source).line(reply.line))
 }
 
+/// Detects a read that is appended to the log in the exercise that forbids this.
 pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     request(step).filter(|it| is_read(it.op) && history.exercise == Some("reads"))?;
     let fact = words!(
@@ -281,7 +285,7 @@ pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
     Some(Finding::new(step, fact, text!("Reads must be served without new log entries.")).probe(Probe::Log))
 }
 
-/// A request that the node could have completed never gets a reply.
+/// Detects a request that the node could have completed but never replies to.
 pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<Finding<'a>> {
     let Command { request, op } = request(arrival)?;
     let (node, task) = (arrival.node, task(op));

@@ -14,6 +14,7 @@ pub(super) const OLDER_TERM: Text = text!("A node must reject messages from an e
 pub(super) const DURABLE_VOTE: Text =
     text!("A vote must be stored in `node.disk` and still apply after a restart.");
 
+/// Detects a node whose term decreases, for example because it was not persisted.
 pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, old, new) = (step.node, step.before.term, step.after.term);
     if new >= old || !step.after.has_role {
@@ -27,7 +28,7 @@ pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)))
 }
 
-/// An earlier step in which the node voted for a rival of this candidate, and that rival.
+/// Finds an earlier vote by this node for another candidate in the same term. Returns that step and that candidate.
 pub(super) fn rival_vote<'a>(
     history: &History<'a>,
     step: &'a Step,
@@ -50,13 +51,15 @@ fn wins(history: &History<'_>, candidate: &Step) -> bool {
     history.wins.iter().any(|win| (win.node, win.after.term) == (candidate.node, candidate.after.term))
 }
 
-/// The field of `node.disk` that holds a node's name after a step.
+/// Finds the field of `node.disk` that contains a node's name, which is presumably the script's `votedFor`.
 fn field_with(step: &Step, node: NodeId) -> Option<String> {
     let (disk, name): (Map<String, Value>, _) =
         (serde_json::from_str(&step.after.disk).ok()?, node.to_string());
     disk.into_iter().find(|(_, value)| *value == name).map(|(field, _)| field)
 }
 
+/// Detects votes for two candidates in one term (Raft, §5.2). If the first vote was erased from disk, blames the step
+/// that erased it.
 pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let candidate = history.candidate(step).filter(|it| it.after.term >= step.before.term)?;
     let (vote, (first, rival)) = (history.grant(step)?, rival_vote(history, step, candidate)?);
@@ -116,7 +119,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
     Some(finding.decisive(wins(history, candidate)).unless_misled(history, suspect))
 }
 
-/// A vote for a candidate with an old term or an old log.
+/// Detects a vote for a candidate with an outdated term or log (Raft, §5.1 and §5.4.1).
 pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (candidate, vote) = (history.candidate(step)?, history.grant(step)?);
     let (node, peer, term, own) = (step.node, candidate.node, candidate.after.term, step.before.term);
@@ -145,6 +148,7 @@ pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Fi
     Some(finding.decisive(wins(history, candidate)).unless_misled(history, suspect))
 }
 
+/// Detects a node that becomes the leader without a quorum of votes in its term.
 pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.after.term);
     if !step.takes_lead() || step.is_start() || term == 0 {

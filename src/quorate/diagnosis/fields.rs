@@ -3,13 +3,14 @@
 use crate::script::replay::Sent;
 use serde_json::Value;
 
+/// The role of an integer field in a Raft message, inferred from the field's name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Meaning {
     /// The sender's current term.
     Term,
     /// The term of a log entry.
     EntryTerm,
-    /// The index before the entries of an append.
+    /// The index of the entry that precedes the appended ones (`prevLogIndex`).
     Previous,
     Commit,
     /// Any other position in the log.
@@ -70,14 +71,14 @@ impl Sent {
         fields
     }
 
-    /// The field with a meaning, unless several could have it.
+    /// Returns the field with the given meaning, or `None` unless exactly one field matches.
     pub(super) fn field(&self, meaning: Meaning) -> Option<Field> {
         let mut fields = self.fields().into_iter().filter(|field| field.meaning() == meaning);
         fields.next().filter(|_| fields.next().is_none())
     }
 
-    /// The line that sets a field: one within the call that sends the message, or else the only candidate elsewhere, as
-    /// when the message is built beforehand or a helper function sends it.
+    /// Finds the source line that sets a message field. Searches the sending call first, and then accepts a unique
+    /// match elsewhere, because the message may be built before it is sent.
     pub(super) fn line_of(&self, name: &str, source: &str) -> Option<u32> {
         let lines =
             Vec::from_iter(source.lines().map(|line| line.split("//").next().unwrap_or_default().trim_end()));
@@ -106,7 +107,7 @@ impl Sent {
         Some(place as u32 + 1)
     }
 
-    /// Whether each of these numbers is in a field of its own, whatever the names.
+    /// Returns whether each of the numbers appears in a separate field of the message, regardless of the field names.
     pub(super) fn carries(&self, numbers: &[u32]) -> bool {
         let mut fields = self.fields();
         numbers.iter().all(|number| {

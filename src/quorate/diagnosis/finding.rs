@@ -7,18 +7,21 @@ use crate::script::replay::{Probe, Sent, Step};
 /// The most characters that are quoted from a message or a disk.
 const QUOTE_MAX: usize = 120;
 
+/// A step in which a script breaks a protocol rule, with the evidence.
 pub(super) struct Finding<'a> {
     pub step: &'a Step,
+    /// One sentence that says what the node did.
     pub fact: Words,
     pub details: Vec<Words>,
     pub rule: Text,
     pub line: Option<u32>,
+    /// The state to watch when the step is replayed to locate the faulty source line.
     pub probe: Option<Probe>,
-    /// A message, and the name of its false field.
+    /// A message and the name of its incorrect field.
     pub field: Option<(&'a Sent, String)>,
     /// Whether the step contributes to the violation. The same mistake may have been harmless earlier.
     pub is_decisive: bool,
-    /// Whether a message has been found that may have misled the node.
+    /// Whether the finding already accounts for a message that may have misled the node.
     pub is_traced: bool,
 }
 
@@ -55,6 +58,7 @@ impl<'a> Finding<'a> {
     }
 }
 
+/// Returns the time of a step in milliseconds.
 pub(super) const fn ms(step: &Step) -> u64 {
     step.at.0 / 1_000
 }
@@ -83,7 +87,7 @@ pub(super) fn entry(log: &Log, index: Index) -> Words {
     }
 }
 
-/// A clause about the end of a node's log.
+/// Describes the last index and term of a node's log.
 pub(super) fn log_end(step: &Step) -> Words {
     let (node, log) = (step.node, &step.after.log);
     match log.last_index().0 {
@@ -97,7 +101,7 @@ pub(super) fn log_end(step: &Step) -> Words {
     }
 }
 
-/// Compares the ends of two nodes' logs, if they show logs.
+/// Describes the last entries of two nodes' logs. Returns `None` if the script reports no log.
 pub(super) fn log_ends(one: &Step, other: &Step) -> Option<Words> {
     one.after.has_log.then(|| words!("{one}, and {other}.", one = log_end(one), other = log_end(other)))
 }

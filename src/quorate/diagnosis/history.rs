@@ -12,6 +12,7 @@ use std::cell::Cell;
 /// The time in ms after which a node should have acted. It may wait for its next tick or heartbeat.
 pub(super) const GRACE_MS: u64 = 120;
 
+/// The replayed steps of a script's run, with the queries that the checks share.
 pub(super) struct History<'a> {
     steps: &'a [Step],
     pub run: &'a dyn Cluster,
@@ -22,16 +23,18 @@ pub(super) struct History<'a> {
     pub campaigns: Vec<&'a Step>,
     /// The steps in which a node becomes the leader or decides.
     pub wins: Vec<&'a Step>,
-    /// Whether the script's indices may be one lower than those shown: a request has -1, or logs begin with a sentinel.
+    /// Whether the script may use zero-based log indices. This is assumed if a request contains -1, or if the logs
+    /// start with a sentinel entry.
     pub may_count_from_zero: bool,
-    /// The [form](Self::form) of a response that is known to grant a request.
+    /// The [pattern](Self::form) of a response that grants a request, for scripts whose responses have no Boolean
+    /// field.
     granting: Option<Value>,
     /// The number of steps that queries may still visit.
     budget: &'a Cell<u32>,
 }
 
 impl Sent {
-    /// Whether the message says yes or no in a Boolean field.
+    /// Returns whether the message grants or rejects a request, judging by a Boolean field such as `success`.
     pub(super) fn verdict(&self) -> Option<bool> {
         self.body.as_object()?.iter().find_map(|(name, value)| {
             let (value, name) = (value.as_bool()?, name.to_ascii_lowercase());
@@ -41,7 +44,7 @@ impl Sent {
         })
     }
 
-    /// The index from which a log has the entries of the message.
+    /// Finds the index at which the message's entries appear in `log`.
     pub(super) fn first_index(&self, log: &Log) -> Option<Index> {
         let entries = Some(self.entries()).filter(|entries| !entries.is_empty())?;
         Index(1)
@@ -109,11 +112,13 @@ impl<'a> History<'a> {
         Self { granting: history.granting_form(), ..history }
     }
 
-    /// Whether all queries so far were complete. If not, their results must be discarded.
+    /// Returns whether work budget remains. Once it runs out, queries are incomplete and their results must be
+    /// discarded.
     pub const fn has_budget(&self) -> bool {
         self.budget.get() > 0
     }
 
+    /// Iterates over steps, and charges each one to the work budget.
     fn visit(&self, steps: &'a [Step]) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
         let (budget, steps) = (self.budget, if self.has_budget() { steps } else { &[] });
         steps.iter().inspect(move |_| budget.set(budget.get().saturating_sub(1)))
@@ -162,22 +167,22 @@ impl<'a> History<'a> {
         step.message().map(|message| &self.steps[message.step])
     }
 
-    /// The same, if another node sent the message as a leader.
+    /// Returns the step that sent the received message, if the sender is another node and was a leader.
     pub fn leader(&self, step: &Step) -> Option<&'a Step> {
         self.sender(step).filter(|sender| sender.after.leads && sender.node != step.node)
     }
 
-    /// The same, unless the leader only responds, as when it refuses a vote.
+    /// Like [`Self::leader`], but ignores a leader's responses, such as a rejected vote request.
     pub fn heartbeat(&self, step: &Step) -> Option<&'a Step> {
         self.leader(step).filter(|leader| leader.takes_lead() || self.question(step).is_none())
     }
 
-    /// What the step sends back to the sender of its message.
+    /// Returns the message that a step sends back to the node whose message it is handling.
     pub fn response(&self, step: &'a Step) -> Option<&'a Sent> {
         step.sent_to(self.sender(step)?.node)
     }
 
-    /// If the step receives a response, the node's own message that caused it, and the step that sent that.
+    /// For a step that receives a response, returns the original request and the step that sent it.
     pub fn question(&self, step: &Step) -> Option<(&'a Sent, &'a Step)> {
         let peer = self.sender(step)?;
         peer.message().zip(self.sender(peer).filter(|own| own.node == step.node))
@@ -198,8 +203,8 @@ impl<'a> History<'a> {
         fields.collect::<Option<_>>().map(Value::Object)
     }
 
-    /// The form of the response that completed the first quorum. A faulty node may count refusals, so the first voter
-    /// that had no reason to refuse must have responded in the same way.
+    /// Infers what a granted vote looks like from the response that completed the first quorum. A faulty script may
+    /// count rejections, so the pattern must also match the first voter that had no reason to reject.
     fn granting_form(&self) -> Option<Value> {
         let voter = self.sender(self.wins.first()?)?;
         let request = voter.message()?;
@@ -210,7 +215,7 @@ impl<'a> History<'a> {
         self.form(voter).filter(|form| self.form(first).as_ref() == Some(form))
     }
 
-    /// The response of a step, if it is known to say yes.
+    /// Returns a step's response if it is known to grant the request.
     pub fn grant(&self, step: &'a Step) -> Option<&'a Sent> {
         let is_granting = || self.granting.is_some() && self.form(step) == self.granting;
         self.response(step).filter(|sent| sent.verdict().unwrap_or_else(is_granting))
@@ -239,7 +244,8 @@ impl<'a> History<'a> {
         (campaign.sent_to(step.node)?.text == step.message()?.text).then_some(campaign)
     }
 
-    /// The node itself, and the senders of the messages between two of its steps that satisfy a condition.
+    /// Returns the node itself and the peers that it heard from between two steps. `counts` filters the messages,
+    /// given the receiving and the sending step.
     pub fn heard(
         &self,
         first: &'a Step,
@@ -251,7 +257,8 @@ impl<'a> History<'a> {
         senders.map(|sender| sender.node).chain([last.node]).collect()
     }
 
-    /// Whether a line sends messages of several types. It then only passes on what its callers have decided.
+    /// Returns whether a source line sends several types of message. Such a line is in a shared helper, so it should
+    /// not be blamed.
     pub fn is_send_helper(&self, line: u32) -> bool {
         let mut sent = self.steps.iter().flat_map(|step| &step.sent).filter(|sent| sent.line == line);
         sent.next().is_some_and(|first| sent.any(|it| !it.has_type_of(first)))
@@ -265,7 +272,7 @@ impl<'a> History<'a> {
         self.run.rule().weight(NodeSet::only(node)).0
     }
 
-    /// A list of nodes with their weight.
+    /// Formats nodes with their total weight, as in “S1, S2 (weight 2 of 5)”.
     pub fn tally(&self, nodes: NodeSet) -> Words {
         let (rule, names) = (self.run.rule(), Vec::from_iter(nodes.iter().map(|node| node.to_string())));
         let names = Words::each(|lang| names.join(lang.marks().list));
@@ -277,7 +284,7 @@ impl<'a> History<'a> {
         )
     }
 
-    /// A sentence about the input of a step.
+    /// Describes the timer or message that a step handles.
     pub fn trigger(&self, step: &'a Step) -> Option<Words> {
         let node = step.node;
         if let Input::Timer { name, .. } = &step.input {
@@ -293,7 +300,7 @@ impl<'a> History<'a> {
         ))
     }
 
-    /// A sentence about the response to a message.
+    /// Describes a step's response, or says that there is none.
     pub fn outcome(&self, step: &'a Step) -> Words {
         match self.response(step) {
             Some(sent) => words!("It responds with {message}.", message = quoted(sent)),
@@ -301,8 +308,8 @@ impl<'a> History<'a> {
         }
     }
 
-    /// A sentence about the last response between two steps that must not count: one to a message from before `first`,
-    /// a refusal, or a second one from the same node.
+    /// Describes the last response between two steps that must not count towards a quorum: a response to a request
+    /// from before `first`, a rejection or a duplicate.
     pub fn invalid_response(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
         let mut seen = NodeSet::EMPTY;
         let describe = |step: &'a Step| {
@@ -327,7 +334,7 @@ impl<'a> History<'a> {
         self.between(first, last).filter_map(describe).last()
     }
 
-    /// A sentence about a restart between two steps of a node.
+    /// Describes the first restart between two steps of a node, if there is one.
     pub fn restart(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
         let start = self.between(first, last).find(|step| step.is_start())?;
         Some(words!(

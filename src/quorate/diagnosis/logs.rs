@@ -9,6 +9,9 @@ use crate::scenario::words;
 use crate::script::replay::{Probe, Sent, Step};
 use std::rc::Rc;
 
+/// The time that a follower gets to catch up. It exceeds the usual grace period because the leader may have to retry.
+const CATCH_UP_MS: u64 = 2 * GRACE_MS;
+
 /// The first index at which `other` lacks the entry of `log`.
 fn difference(log: &Log, other: &Log) -> Option<Index> {
     Index(1).through(log.last_index()).find(|index| log.get(*index) != other.get(*index))
@@ -18,7 +21,7 @@ fn changes_log(Step { before, after, .. }: &Step) -> bool {
     after.has_log && !Rc::ptr_eq(&before.log, &after.log) && before.log != after.log
 }
 
-/// The step before this one that first committed the entry which a log has at an index.
+/// Finds the earliest step before `step`, on any node, that committed the entry at `index` of `log`.
 fn commit_of<'a>(history: &History<'a>, step: &Step, log: &Log, index: Index) -> Option<&'a Step> {
     history
         .before(step)
@@ -26,7 +29,8 @@ fn commit_of<'a>(history: &History<'a>, step: &Step, log: &Log, index: Index) ->
         .last()
 }
 
-/// A leader's election, and the nodes that have responded since then while they stored the entry at an index.
+/// Returns the step in which the leader was elected, and the nodes that have since responded while storing the entry
+/// at `index`.
 fn replicas<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<(&'a Step, NodeSet)> {
     let elected = *history.wins.iter().rfind(|it| it.node == step.node && it.index <= step.index)?;
     let nodes = history.heard(elected, step, |it, peer| {
@@ -37,6 +41,7 @@ fn replicas<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<(
     Some((elected, nodes))
 }
 
+/// Detects a follower that accepts entries from the leader of an earlier term (Raft, §5.1).
 pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let leader = history.leader(step).filter(|it| it.after.term < step.before.term && changes_log(step))?;
     let fact = words!(
@@ -50,6 +55,7 @@ pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a Step) -> Option<
     Some(Finding::new(step, fact, OLDER_TERM).probe(Probe::Log))
 }
 
+/// Detects the removal of an entry that is committed or does not conflict with the leader's log (Raft, §5.3).
 pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, log) = (step.node, &*step.before.log);
     let index = changes_log(step).then(|| difference(log, &step.after.log))??;
@@ -82,7 +88,7 @@ pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Findi
     Some(finding.unless_misled(history, misstatements::append(history, step)))
 }
 
-/// A follower accepts entries, but its log then differs from the leader's at or before them.
+/// Detects a follower whose log does not match the leader's up to the entries that it has just accepted (Raft, §5.3).
 pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let leader = history.leader(step).filter(|it| it.after.term == step.after.term && it.after.has_log)?;
     let response = history.response(step);
@@ -126,7 +132,7 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
     )
 }
 
-/// A follower replaces a conflicting entry, but keeps later entries that the leader does not have.
+/// Detects a follower that replaces a conflicting entry but keeps the entries after it (Raft, §5.3).
 pub(super) fn kept_tail<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let leader = history.leader(step).filter(|_| changes_log(step))?;
     let (old, new, source) = (&*step.before.log, &*step.after.log, &*leader.after.log);
@@ -149,6 +155,7 @@ pub(super) fn kept_tail<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
     )
 }
 
+/// Detects a leader that commits without a quorum, or by counting the replicas of an entry from an earlier term.
 pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term, index, log) = (step.node, step.after.term, step.after.commit, &*step.after.log);
     if !step.after.leads || index <= step.before.commit || commit_of(history, step, log, index).is_some() {
@@ -184,6 +191,7 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
         && nodes.len() < history.run.rule().nodes()
         && !history.is_quorum(NodeSet::only(node))
     {
+        // Raft, §5.4.2. Counting replicas is harmless if every node has the entry, or the leader alone is a quorum.
         let fact = words!(
             "{node}, the leader of term {term}, advances its commit index to {entry}, which is \
              from an earlier term.",
@@ -215,6 +223,7 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
     )
 }
 
+/// Detects a follower that commits an entry which no node has committed before.
 pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let leader = history.leader(step).filter(|_| !step.after.leads)?;
     let (node, peer, log, source) = (step.node, leader.node, &*step.after.log, &*leader.after.log);
@@ -250,7 +259,7 @@ pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Opti
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
 }
 
-/// A leader does not commit an entry that a quorum has acknowledged.
+/// Detects a leader that does not commit an entry which a quorum has acknowledged.
 pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, log) = (step.node, &*step.after.log);
     let is_own =
@@ -283,7 +292,7 @@ pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
 }
 
-/// A follower never commits an entry that it stores and that its leader has committed.
+/// Detects a follower that never commits a stored entry, although its leader has committed it.
 pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let leader = history.leader(step).filter(|it| it.after.term == step.after.term)?;
     let (node, own, index) = (step.node, step.after.commit, leader.after.commit);
@@ -317,7 +326,7 @@ pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Optio
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
 }
 
-/// A follower keeps receiving messages from its leader, but its log does not catch up, or it never acknowledges them.
+/// Detects a follower that keeps hearing from its leader, but never catches up or never acknowledges entries.
 pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let leader = history.leader(step).filter(|it| it.after.has_log && it.after.term == step.after.term)?;
     let (node, peer) = (step.node, leader.node);
@@ -333,7 +342,7 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<F
         }
     };
     let later = || history.onward(step).skip(1).filter(|it| history.leader(it).is_some());
-    if !is_stuck || later().all(|it| ms(it) < ms(step) + 2 * GRACE_MS) {
+    if !is_stuck || later().all(|it| ms(it) < ms(step) + CATCH_UP_MS) {
         return None;
     }
     let step = if missing.is_some() { later().last()? } else { step };

@@ -16,11 +16,12 @@ const ACKNOWLEDGEMENT: Text = text!(
 
 /// A message that may have misled its receiver.
 pub(super) struct Suspect<'a> {
-    /// The step that receives it.
+    /// The step that receives the message.
     receipt: &'a Step,
-    /// What is false in it, and the rule that this breaks. `None` if the mistake may be on either side.
+    /// A description of the incorrect content and the rule that it breaks. `None` if either the sender or the
+    /// receiver could be at fault.
     falsehood: Option<(Words, Text)>,
-    /// The name of the false field, if only one can be.
+    /// The name of the incorrect field, if it can be identified.
     field: Option<String>,
 }
 
@@ -29,7 +30,7 @@ impl<'a> Suspect<'a> {
         Self { receipt, falsehood: None, field: None }
     }
 
-    /// A message whose field contradicts `truth`, a clause about its sender.
+    /// Blames a message field that contradicts the sender's actual state, which `truth` describes.
     fn new(history: &History<'a>, receipt: &'a Step, field: &Field, truth: &Words, rule: Text) -> Self {
         let fact = history.sender(receipt).map(|sender| {
             words!(
@@ -48,7 +49,8 @@ impl<'a> Suspect<'a> {
         if is_unclear { Self::unclear(self.receipt) } else { self }
     }
 
-    /// Keeps the suspicion if the index in a field `misleads`. It is certain only if that holds for every reading.
+    /// Tests `misleads` on each log index that the field could denote. Returns `None` if none is misleading, and
+    /// marks the suspicion as uncertain if only some are.
     fn if_index(self, history: &History<'a>, field: &Field, misleads: impl Fn(i64) -> bool) -> Option<Self> {
         let results = Vec::from_iter(readings(history, field).map(misleads));
         results.contains(&true).then(|| self.unclear_if(results.contains(&false)))
@@ -60,7 +62,8 @@ impl<'a> Suspect<'a> {
 }
 
 impl<'a> Finding<'a> {
-    /// Moves the finding to the sender of a false message. In doubt, it quotes the message and marks no line.
+    /// Shifts the blame to the sender if the node acted on an incorrect message. If either side could be at fault,
+    /// quotes the message and blames no source line.
     pub fn unless_misled(self, history: &History<'a>, suspect: Option<Suspect<'a>>) -> Self {
         let Some(Suspect { receipt, falsehood, field }) = suspect else { return self };
         let Some((sent, sender)) = receipt.message().zip(history.sender(receipt)) else { return self };
@@ -80,7 +83,8 @@ impl<'a> Finding<'a> {
     }
 }
 
-/// The indices, counted from 1, that a field may stand for. A script may count from 0, or name the next index.
+/// Returns the one-based log indices that a field could denote. A script may count from 0, or send the next index
+/// instead of the last.
 fn readings(history: &History<'_>, field: &Field) -> impl Iterator<Item = i64> + use<> {
     let is_exact = field.mentions(&["last", "prev", "after", "match", "commit", "position"]);
     let (later, earlier) = (field.value.saturating_add(1), field.value.saturating_sub(1));
@@ -101,7 +105,7 @@ fn lacks_read_field(history: &History<'_>, message: &Sent, names: &[&str]) -> bo
     names.iter().any(|name| message.body[name].is_null() && history.source.contains(&format!(".{name}")))
 }
 
-/// A message with a false term or weight.
+/// Detects a message that misstates its sender's term or weight.
 pub(super) fn sender<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
     let (message, sender) = (step.message()?, history.sender(step)?);
     let (term, weight) = (sender.after.term, history.weight(sender.node));
@@ -127,7 +131,7 @@ pub(super) fn sender<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspec
     })
 }
 
-/// A request for a vote that describes a log for which the voter's response would be right.
+/// Detects a vote request that misstates the candidate's log in a way that justifies the voter's response.
 pub(super) fn request<'a>(history: &History<'a>, step: &'a Step, is_granted: bool) -> Option<Suspect<'a>> {
     let (message, candidate) = (step.message()?, history.candidate(step).filter(|it| it.after.has_log)?);
     let (real, own) = (candidate.after.log.last(), step.before.log.last());
@@ -150,7 +154,7 @@ pub(super) fn request<'a>(history: &History<'a>, step: &'a Step, is_granted: boo
         })
 }
 
-/// A request for a vote whose `candidateId`, which the script reads, is missing or names another node.
+/// Detects a vote request whose `candidateId` names another node, or is missing although the script reads it.
 pub(super) fn identity<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
     let (message, candidate) = (step.message()?, history.candidate(step)?.node.to_string());
     let is_false = |name: &&str| match message.body[name].as_str() {
@@ -160,7 +164,7 @@ pub(super) fn identity<'a>(history: &History<'a>, step: &'a Step) -> Option<Susp
     ["candidateId", "candidate_id"].iter().any(is_false).then(|| Suspect::unclear(step))
 }
 
-/// An append whose entries, or whose preceding entry, are not those of the leader's log.
+/// Detects an append request whose entries or preceding entry do not match the leader's log.
 pub(super) fn append<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
     let (message, leader) = (step.message()?, history.leader(step).filter(|it| it.after.has_log)?);
     let (log, entries) = (&*leader.after.log, message.entries());
@@ -202,7 +206,7 @@ pub(super) fn append<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspec
     (!indices.iter().any(is_true)).then(|| Suspect::new(history, step, &term, &has(leader, index), rule))
 }
 
-/// A leader's message with a commit index that `misleads`.
+/// Detects a leader's message whose commit index satisfies `misleads`, and so explains the follower's behaviour.
 pub(super) fn commit<'a>(
     history: &History<'a>,
     step: &'a Step,
@@ -221,7 +225,7 @@ pub(super) fn commit<'a>(
         .if_index(history, &field, misleads)
 }
 
-/// Whether a step receives a response that, for all that it can tell, belongs to its current term.
+/// Returns whether a step receives a response that appears, to the receiver, to belong to its current term.
 fn seems_current(history: &History<'_>, step: &Step) -> bool {
     history.question(step).is_some_and(|(_, asked)| {
         let stated = step.message().and_then(|it| it.field(Meaning::Term));
@@ -230,7 +234,7 @@ fn seems_current(history: &History<'_>, step: &Step) -> bool {
     })
 }
 
-/// An acknowledgement of an entry of the leader's `log` that the follower does not have.
+/// Detects an acknowledgement that covers the entry at `index`, although the follower does not store it.
 pub(super) fn excess_match<'a>(
     history: &History<'a>,
     step: &'a Step,
@@ -263,7 +267,7 @@ pub(super) fn excess_match<'a>(
     append(history, peer).filter(Suspect::is_certain).or(Some(suspect))
 }
 
-/// An acknowledgement that leaves out an entry which the follower has just stored.
+/// Detects an acknowledgement that omits an entry which the follower has just stored.
 pub(super) fn short_match<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<Suspect<'a>> {
     let field = step.message()?.field(Meaning::Index).filter(|it| it.mentions(&["match", "position"]))?;
     let peer = history.sender(step).filter(|it| it.before.log.get(index) != it.after.log.get(index))?;
@@ -274,7 +278,7 @@ pub(super) fn short_match<'a>(history: &History<'a>, step: &'a Step, index: Inde
     )
 }
 
-/// A response that appears to confirm a leader in a term or a round in which its sender has not done so.
+/// Detects a response that the leader could mistake for a confirmation of its current term or read round.
 pub(super) fn confirmation<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
     let (message, peer, (question, asked)) =
         (step.message()?, history.sender(step)?, history.question(step)?);

@@ -1,10 +1,11 @@
 //! Finds the step that went wrong in a failed run of a script.
 //!
 //! A violation is often detected long after the mistake, and at another node. This module replays the run and checks
-//! each step against the rules of the exercises. The checks use the state that nodes show, and which message caused which
-//! step, so messages may have any names. Before a node is blamed, `misstatements` checks what it was told.
+//! each step against the rules of the exercises. A *step* is one call of a node's handler. The checks rely on the state that
+//! nodes report and on which message caused which step, so scripts may name their messages freely. Before a node is
+//! blamed, `misstatements` checks whether it received incorrect information.
 //!
-//! The checks only explain a failure. Only `replies` can make a test fail.
+//! These checks explain a failure that has already been detected. Only the `replies` module can make a test fail.
 //!
 //! The checks have a work limit. To find the line that changed a log or a vote, the step is repeated in a separate
 //! runtime in which that state is read-only.
@@ -31,6 +32,7 @@ use finding::Finding;
 use history::History;
 use std::cell::Cell;
 
+/// Examines one step for one kind of mistake.
 type Check = for<'a> fn(&History<'a>, &'a Step) -> Option<Finding<'a>>;
 
 /// Checks for unsafe steps. The rule that is broken first is reported, because later ones may be consequences.
@@ -82,10 +84,11 @@ const STABILITY: &[Check] = &[
     stalls::needless_election,
 ];
 
-/// The most steps that all checks together may visit. Checks nest their scans, and are not split into time slices.
+/// The maximum number of steps that all checks together may visit. Their nested scans run without yielding, so they
+/// could otherwise freeze the page.
 const VISITS_MAX: u32 = 20_000_000;
 
-/// The step that went wrong.
+/// The step that caused a script's run to fail, with an explanation and the source line.
 #[derive(Clone, Debug)]
 pub(crate) struct Diagnosis {
     pub event: u32,
@@ -101,7 +104,8 @@ pub(crate) struct Diagnosis {
 }
 
 impl Diagnosis {
-    /// Diagnoses the first violation of a run. Without one, the caller must know that a requirement is not met.
+    /// Diagnoses the first violation of a run. If there is none, call this only for a run that has failed a test
+    /// requirement.
     pub fn of(scenario: &Scenario, run: &dyn Cluster) -> Option<Self> {
         let source = scenario.script()?;
         let exercise = exercise_of(source).map(|exercise| exercise.id);
@@ -109,6 +113,7 @@ impl Diagnosis {
         let is_defect = crate::script::defect(run).is_some_and(|(_, defect)| Some(defect) == violation);
         let loses_disk =
             run.faults().iter().any(|fault| matches!(fault.kind, FaultType::Crash { amnesia: true, .. }));
+        // A script error has its own report, and even a correct script can fail after losing a disk.
         if is_defect || loses_disk || violation.map_or(exercise.is_none(), |it| it.event > EVENTS_MAX) {
             return None;
         }
@@ -140,7 +145,7 @@ impl Diagnosis {
         })
     }
 
-    /// The sentences that follow the fact: the evidence, and the rule.
+    /// Returns the evidence and the broken rule, which are displayed after [`Self::fact`].
     pub fn explanation(&self, lang: Lang) -> String {
         let details = self.details.iter().map(|detail| detail.get(lang).to_owned());
         let rule = self.rule.map(|rule| said!(lang, "Rule: {rule}", rule));
@@ -157,7 +162,8 @@ fn call_start(source: &str, line: u32) -> Option<u32> {
     Some(start as u32 + 1)
 }
 
-/// The first claim that is due and false in a run without a violation. Fixed code need not repeat a claimed violation.
+/// Returns the first of the scenario's assertions that has failed in a run without violations. Assertions that expect
+/// a violation are ignored, because the script may have been fixed.
 pub(crate) fn unmet_claim(scenario: &Scenario, run: &dyn Cluster) -> Option<Claim> {
     if !run.violations().is_empty() || scenario.claims.is_empty() {
         return None;
@@ -169,7 +175,8 @@ pub(crate) fn unmet_claim(scenario: &Scenario, run: &dyn Cluster) -> Option<Clai
     })
 }
 
-/// Applies the checks that can explain this kind of failure. `exceeded` is the failed claim, if it forbids something.
+/// Runs the checks that can explain this kind of failure. `exceeded` is the failed assertion, if it sets an upper
+/// bound.
 fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -> Option<Finding<'a>> {
     let flood = (!is_complete && history.violation.is_none()).then(|| stalls::flood(history)).flatten();
     let steps = || history.all().take_while(|_| history.has_budget());
@@ -177,12 +184,15 @@ fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -
     let first_of = |checks: &[Check]| checks.iter().find_map(|check| findings(*check).next());
     let first =
         steps().find_map(|step| SAFETY.iter().find_map(|check| Some((*check, check(history, step)?))));
+    // Of all the steps that break the same rule, prefer one that contributed to the failure.
     let unsafe_step = first.map(|(check, first)| {
         findings(check).find(|it| it.is_decisive && it.rule == first.rule).unwrap_or(first)
     });
     let decisive = |it: &Finding<'_>| it.is_decisive;
-    let found = match exceeded.map(|claim| matches!(claim.what, What::Role { .. })) {
+    let has_extra_elections = exceeded.map(|claim| matches!(claim.what, What::Role { .. }));
+    let found = match has_extra_elections {
         _ if history.violation.is_some() => unsafe_step.or_else(|| proposals::second_decision(history)),
+        // A truncated replay cannot show that something never happens.
         _ if !is_complete => unsafe_step,
         Some(true) => unsafe_step.filter(decisive).or_else(|| first_of(STABILITY)),
         Some(false) => findings(clients::logged_read).next().or(unsafe_step),

@@ -24,7 +24,8 @@ fn proposal(history: &History<'_>, step: &Step) -> Option<Value> {
     }
 }
 
-/// Whether a message has a number, which may be a round. A later round may overrule a vote.
+/// Returns whether a message has a field that could be a round number. With rounds, a node may legitimately vote
+/// again.
 fn has_round(sent: &Sent) -> bool {
     sent.body.as_object().into_iter().flatten().any(|(_, field)| !field.is_string() && !field.is_boolean())
 }
@@ -51,6 +52,7 @@ fn decision(step: &Step) -> Option<Value> {
     step.after.decided?.op.value()
 }
 
+/// Detects a node that votes for two different values in a protocol without rounds.
 pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, value) = (step.node, vote(history, step)?);
     let (first, other) =
@@ -81,7 +83,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
     Some(Finding::new(step, fact, rule).detail(restart).line(history.response(step).map(|it| it.line)))
 }
 
-/// A node adopts a value from a message whose sender has decided another one.
+/// Detects a node that decides one value but announces another.
 pub(super) fn false_notice<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (message, sender) =
         (step.message()?, history.sender(step).filter(|it| applies(history) && it.decides())?);
@@ -99,8 +101,8 @@ pub(super) fn false_notice<'a>(history: &History<'a>, step: &'a Step) -> Option<
     })
 }
 
-/// For a step that receives a response: the step that first sent the node's latest request of that type, and the nodes
-/// that have not refused that request in their responses.
+/// For a step that receives a response, returns the step that started the current round of requests, and the nodes
+/// that have responded without rejecting it.
 fn round<'a>(history: &History<'a>, step: &'a Step) -> Option<(&'a Step, NodeSet)> {
     let (question, _) = history.question(step)?;
     let latest = history.earlier(step).flat_map(|it| &it.sent).find(|it| it.has_type_of(question))?;
@@ -109,9 +111,11 @@ fn round<'a>(history: &History<'a>, step: &'a Step) -> Option<(&'a Step, NodeSet
     Some((first, history.heard(first, step, |it, _| !it.receives_refusal() && is_current(it))))
 }
 
-/// A proposer decides, or starts its next phase, without a quorum of responses to its current request.
+/// Detects a proposer that decides, or starts its next phase, without a quorum of responses to its current request.
 pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    if !applies(history) || !step.decides() && step.sent.len() < 2 {
+    // A new phase is recognised by its broadcast, and a response by being the only message of its step.
+    let broadcasts = step.sent.len() > 1;
+    if !applies(history) || !step.decides() && !broadcasts {
         return None;
     }
     let is_new = step.decides() && history.before(step).all(|it| it.after.decided != step.after.decided);
@@ -190,6 +194,7 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
     )
 }
 
+/// Detects a first proposer that receives a quorum of votes but never decides.
 pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a Step) -> Option<Finding<'a>> {
     let value =
         proposal(history, first).filter(|_| history.onward(first).all(|it| it.after.decided.is_none()))?;
@@ -215,6 +220,7 @@ pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a Step) -> Opt
     })
 }
 
+/// Detects a running node that never learns the decision.
 pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, value) = (step.node, decision(step).filter(|_| step.decides() && history.has_time(step))?);
     let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
@@ -245,6 +251,7 @@ pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Opt
     })
 }
 
+/// Detects a node that withholds its vote although only one value has been proposed.
 pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, value, response) = (step.node, requested(history, step)?, history.response(step));
     let has_rival = history.before(step).filter_map(|it| proposal(history, it)).any(|it| it != value);
@@ -271,6 +278,7 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<
     )
 }
 
+/// Detects an undecided proposer that never requests votes, or has no timer to request them again.
 pub(super) fn no_retry<'a>(history: &History<'a>, first: &'a Step) -> Option<Finding<'a>> {
     let (node, value) = (first.node, proposal(history, first)?);
     let step = history.last(node).filter(|it| it.after.decided.is_none())?;

@@ -8,13 +8,14 @@ use crate::sim::{Cluster, FaultType, Kind};
 /// The time that a node may take to show a decision after it has acknowledged the write.
 const SHOW_WITHIN: Span = Span::ms(400);
 
-/// A sentence about a reply that the script's exercise forbids. Such a failure needs no diagnosis.
+/// Describes a client reply that the exercise forbids, if there is one. Such a failure needs no further diagnosis.
 pub(crate) fn forbidden_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<Words> {
     exercise_of(scenario.script()?)?;
     wrong_reply(scenario, run).or_else(|| wrong_refusal(scenario, run)).map(|(why, _)| why)
 }
 
-/// The first reply that contradicts a weighted vote, and the time by which both have happened. `None` in other exercises.
+/// In the weighted-vote exercise, describes the first client reply that the decision does not justify, and returns
+/// the time at which this becomes evident.
 #[doc(hidden)]
 #[must_use]
 pub fn wrong_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
@@ -22,7 +23,8 @@ pub fn wrong_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Tim
     contradiction(run).or_else(|| premature(scenario, run))
 }
 
-/// An acknowledgement that no decision follows, in a run where nothing can keep a node from showing one.
+/// Detects an acknowledged write that is not followed by a decision in time. Applies only if no fault or manual timer
+/// could delay the decision.
 fn premature(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
     let is_timely = !scenario.timers_by_hand
         && scenario.claims.iter().any(|claim| matches!(claim.what, What::Decided { .. }))
@@ -46,6 +48,7 @@ fn premature(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
     })
 }
 
+/// Detects an acknowledged write of a value other than the decided one, or a rejected write of the decided value.
 fn contradiction(run: &dyn Cluster) -> Option<(Words, Time)> {
     let (_, decision) = run.trace().of_kind(Kind::Decide).next()?;
     let (decided, decider) = (decision.decides()?.1.op.value()?, decision.node);
@@ -81,8 +84,8 @@ fn contradiction(run: &dyn Cluster) -> Option<(Words, Time)> {
     })
 }
 
-/// The first read or write that was refused where answers are required, and when. To refuse all would be linearizable,
-/// and count as answers.
+/// Describes the first rejected read or write in a test that requires replies, and returns its time. Without this
+/// check, a script could pass by rejecting every request.
 #[doc(hidden)]
 #[must_use]
 pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {

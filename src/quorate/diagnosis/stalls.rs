@@ -9,6 +9,11 @@ use crate::scenario::{Words, words};
 use crate::script::replay::{Input, Sent, Step};
 use std::collections::BTreeMap;
 
+/// An election this soon after a heartbeat means that the election timer was not reset, or is too short.
+const RECENT_HEARTBEAT_MS: u64 = GRACE_MS / 2;
+/// A source line is blamed for a message loop if it sends more than one message per this many steps of the run.
+const FLOOD_STEPS_PER_MESSAGE: usize = 4;
+
 const HEARTBEATS: Text =
     text!("A leader must keep sending heartbeats, more often than the election timeout.");
 
@@ -21,6 +26,7 @@ fn is_after_last_win(history: &History<'_>, step: &Step) -> bool {
     history.wins.last().is_none_or(|win| win.index < step.index)
 }
 
+/// Detects a node that does not adopt a newer term from a message (Raft, §5.1).
 pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     // A node that has a leader may ignore candidates.
     let sender =
@@ -38,6 +44,7 @@ pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a Step) -> Option<
     })
 }
 
+/// Detects a leader or candidate that steps down without seeing a newer term or a current leader.
 pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, own, sender) = (step.node, step.before.term, history.sender(step)?);
     let (peer, term) = (sender.node, sender.after.term);
@@ -63,6 +70,7 @@ pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> O
     })
 }
 
+/// Detects a candidate that receives a quorum of votes but does not become the leader.
 pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> Option<Finding<'a>> {
     let (node, term) =
         (campaign.node, history.campaign(campaign).filter(|it| it.index == campaign.index)?.after.term);
@@ -92,6 +100,7 @@ pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> 
     })
 }
 
+/// Detects a node that withholds its vote from the first eligible candidate of a new term.
 pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let candidate =
         history.candidate(step).filter(|_| is_after_last_win(history, step) && history.refuses(step))?;
@@ -127,7 +136,7 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<
     })
 }
 
-/// A sentence about the last vote that a node refused because of the candidate's log.
+/// Describes the last vote that a node refused because the candidate's log was outdated.
 fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
     history.onward(from).rev().find_map(|step| {
         let candidate = history
@@ -142,6 +151,7 @@ fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
     })
 }
 
+/// Detects a node that never has a timer running again, and so cannot start elections or send heartbeats.
 pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let node = step.node;
     if !has_elections(history) || history.onward(step).any(|it| it.after.has_timer) || !history.has_time(step)
@@ -163,7 +173,7 @@ pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(last_refusal(history, step)))
 }
 
-/// A candidate hears from the leader of its term, but remains a candidate until it times out and starts another election.
+/// Detects a candidate that ignores the leader of its term and then starts another election.
 pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.after.term);
     let peer = history.heartbeat(step).filter(|it| it.after.term == term && step.after.is_candidate)?.node;
@@ -187,7 +197,7 @@ pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Optio
     Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(result))
 }
 
-/// A message makes a node leave a term that has a winner, although it brings no newer term.
+/// Detects an election that is triggered by a message instead of a timeout, although the current term has a winner.
 pub(super) fn hasty_election<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term, sender) = (step.node, step.before.term, history.sender(step)?);
     history.campaign(step).filter(|it| it.index == step.index)?;
@@ -205,7 +215,8 @@ pub(super) fn hasty_election<'a>(history: &History<'a>, step: &'a Step) -> Optio
     })
 }
 
-/// An election although the term has a leader whose messages were not lost.
+/// Detects an election timeout despite a working leader, caused by a timer that was not reset or by missing
+/// heartbeats.
 pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.before.term);
     if !matches!(step.input, Input::Timer { is_manual: false, .. }) || step.after.term <= term {
@@ -220,7 +231,7 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
     let peer = elected.node;
     let heard =
         history.earlier(step).find(|it| history.heartbeat(it).is_some_and(|it| it.after.term == term));
-    if let Some(heard) = heard.filter(|it| ms(step) - ms(it) < GRACE_MS / 2) {
+    if let Some(heard) = heard.filter(|it| ms(step) - ms(it) < RECENT_HEARTBEAT_MS) {
         let fact = words!(
             "{node} starts an election only {ms} ms after it received {message} from its leader \
              {peer}.",
@@ -240,22 +251,20 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
     let sent =
         history.between(elected, step).filter(|it| it.sent_to(node).is_some()).last().unwrap_or(elected);
     let next = history.onward(elected).find(|it| it.index > step.index)?;
-    (next.before.leads
-        && !next.is_start()
-        && ms(next) < ms(step) + GRACE_MS
-        && ms(step) - ms(sent) > GRACE_MS)
-        .then(|| {
-            let fact = words!(
-                "{node} starts an election, and its leader {peer} has sent it nothing since {ms} ms.",
-                node,
-                peer,
-                ms = ms(sent)
-            );
-            Finding::new(step, fact, HEARTBEATS)
-        })
+    // A leader that has crashed, is paused or has stepped down is not to blame for its silence.
+    let is_leader_active = next.before.leads && !next.is_start() && ms(next) < ms(step) + GRACE_MS;
+    (is_leader_active && ms(step) - ms(sent) > GRACE_MS).then(|| {
+        let fact = words!(
+            "{node} starts an election, and its leader {peer} has sent it nothing since {ms} ms.",
+            node,
+            peer,
+            ms = ms(sent)
+        );
+        Finding::new(step, fact, HEARTBEATS)
+    })
 }
 
-/// The last attempt at an election in a run that ends without a leader.
+/// Explains why the last election failed in a run that ends without a leader.
 pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
     if !has_elections(history)
@@ -316,7 +325,7 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
     })
 }
 
-/// The line that sends the most messages in response to other messages, if such messages far outnumber the rest.
+/// Detects an endless exchange of messages, and blames the source line that sends the most of them.
 pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
     let mut lines = BTreeMap::new();
     for step in history.all().filter(|it| history.sender(it).is_some_and(|it| it.message().is_some())) {
@@ -326,7 +335,7 @@ pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
         }
     }
     let (count, (step, sent)) = lines.into_values().max_by_key(|(count, _)| *count)?;
-    (count * 4 > history.all().count()).then(|| {
+    (count * FLOOD_STEPS_PER_MESSAGE > history.all().count()).then(|| {
         let fact = words!(
             "{node} sends {message} from a line that has sent at least {count} messages.",
             node = step.node,

@@ -10,10 +10,16 @@ use crate::verdict::{Outage, Request, RequestOutcome, RunSummary};
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-/// The topics in which a difference can come from a race of timers.
+/// The topics in which a difference can be caused by random timeouts alone.
 const RACED: [Topic; 3] = [Topic::Requests, Topic::Outages, Topic::Latency];
+/// A change within the tolerance still confirms a difference if it is at most this many times smaller.
+const REPEAT_SHRINK_MAX: i64 = 3;
+/// The number of successful requests can vary by this percentage through timing alone.
+const REQUEST_NOISE_PERCENT: usize = 10;
+/// Downtime above this percentage of the original's is reported instead of the retries that it causes.
+const MUCH_LONGER_PERCENT: u64 = 150;
 
-/// The topics in which a difference disappears with other seeds, so that it is neither a gain nor a cost.
+/// The topics whose differences disappear with other random seeds. They count as neither better nor worse.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Luck(Vec<Topic>);
 
@@ -24,17 +30,18 @@ pub struct Comparison {
     pub original: Arc<RunSummary>,
     /// The edited run.
     pub edited: Arc<RunSummary>,
-    /// All facts of both runs. Requests are one aspect, [`Fact::FirstTry`], because a timeout that replaces a refusal is no gain.
+    /// Every pair of facts, equal or not. [`Fact::FirstTry`] represents all request outcomes, so that replacing a
+    /// rejection with a timeout does not look like an improvement.
     pub(super) aspects: Vec<Difference>,
-    /// The most important gain, or another difference that is no cost.
+    /// The most important improvement, or else a neutral difference.
     pub(super) gain: Option<Difference>,
-    /// The most important cost.
+    /// The most important regression.
     pub(super) cost: Option<Difference>,
-    /// A failure of both runs that is worse than the cost.
+    /// A failure that occurs in both runs and is more serious than `cost`.
     pub(super) remaining: Option<Difference>,
-    /// What the headline is about, the most important first.
+    /// The requests, outages or events that the headline refers to, most important first.
     pub(crate) focuses: Vec<Focus>,
-    /// What is put down to luck.
+    /// The topics whose differences are attributed to chance.
     pub luck: Luck,
 }
 
@@ -45,7 +52,8 @@ impl Comparison {
         Self::with_luck(original, edited, &Luck::default())
     }
 
-    /// The same, if it is known what comes from luck.
+    /// Compares two runs, and treats differences in the topics of `luck` as neutral if random timeouts can explain
+    /// them.
     #[must_use]
     pub fn with_luck(original: Arc<RunSummary>, edited: Arc<RunSummary>, luck: &Luck) -> Self {
         let mut aspects = judged_aspects(&original, &edited);
@@ -66,9 +74,9 @@ impl Comparison {
         this
     }
 
-    /// What the headline reports, the most important first.
+    /// Returns the differences that the headline reports, most important first.
     fn findings(&self) -> impl Iterator<Item = &Difference> {
-        // Other gains, and points of the protocol that are no longer reached, usually follow from the cost.
+        // Other gains, and protocol milestones that are no longer reached, usually follow from the cost.
         let outranks = |(gain, cost): (&Difference, &Difference)| {
             gain.topic() < cost.topic()
                 && (cost.topic() > Topic::Replies
@@ -79,7 +87,8 @@ impl Comparison {
         news.into_iter().chain([&self.remaining]).flatten()
     }
 
-    /// The other half of a headline with two findings, unless it only follows from the first or is a matter of time.
+    /// Returns the subject of the headline's second difference, if it needs its own explanation. Side effects of the
+    /// first difference do not.
     pub(crate) fn second_focus(&self) -> Option<&Focus> {
         let second = self.findings().nth(1).filter(|_| self.gain.is_some() && self.cost.is_some())?;
         let is_of_its_own = match second.topic() {
@@ -93,13 +102,13 @@ impl Comparison {
         self.focuses.get(1).filter(|_| is_of_its_own)
     }
 
-    /// Whether a difference in time may come from a race of timers, so that other seeds should be tried.
+    /// Returns whether random timeouts could explain a difference, in which case other seeds should be tried.
     pub(crate) fn may_be_luck(&self) -> bool {
         self.luck != Luck::default() || is_race(&self.aspects, &self.original, &self.edited)
     }
 
-    /// What is luck, given the same comparison with other seeds. A real difference may be missing in one of them, or in half
-    /// of them if none reverses it.
+    /// Finds the topics whose differences do not recur in `others`, which repeat this comparison with other seeds. A
+    /// real difference may be absent for one seed, or for half of them if no seed reverses it.
     pub(crate) fn luck_among(&self, others: &[Self]) -> Luck {
         let repeats = |own: &Difference| {
             let change = |one: &Difference| one.edited.cost().unwrap_or(0) - one.original.cost().unwrap_or(0);
@@ -109,10 +118,14 @@ impl Comparison {
                 .filter(|one| is_same_aspect(&own.edited, &one.edited));
             // The same difference may be within the tolerance of a longer outage.
             let directions = same
-                .filter(|one| has_direction(one) || 3 * change(one).abs() >= change(own).abs())
+                .filter(|one| {
+                    has_direction(one) || REPEAT_SHRINK_MAX * change(one).abs() >= change(own).abs()
+                })
                 .map(|one| change(one).signum() * change(own).signum());
             let misses = others.len() - directions.clone().filter(|direction| *direction > 0).count();
-            misses <= if directions.min() == Some(-1) { 1 } else { others.len() / 2 }
+            let is_ever_reversed = directions.min() == Some(-1);
+            let misses_allowed = if is_ever_reversed { 1 } else { others.len() / 2 };
+            misses <= misses_allowed
         };
         let is_luck = |topic: &Topic| {
             let mut differences =
@@ -122,7 +135,7 @@ impl Comparison {
         Luck(RACED.into_iter().filter(is_luck).collect())
     }
 
-    /// Whether the first finding of the headline is put down to luck.
+    /// Returns whether the headline's main difference is attributed to chance.
     pub(crate) fn is_about_luck(&self) -> bool {
         self.findings().next().is_some_and(|first| self.is_luck(first))
     }
@@ -131,7 +144,8 @@ impl Comparison {
         self.luck.0.contains(&aspect.topic())
     }
 
-    /// Whether another edit of the same original leads to the gain and the cost too.
+    /// Returns whether `other`, which compares another edit with the same original, has this improvement and
+    /// regression too.
     pub(crate) fn is_repeated_in(&self, other: &Self) -> bool {
         let is_repeated = |own: &Difference| {
             let is_same = |theirs: &&Difference| {
@@ -163,7 +177,8 @@ impl Comparison {
         self.aspects.iter().any(|aspect| aspect.edited.is_alarming())
     }
 
-    /// Whether the main cost is that quorums no longer overlap enough, which no moment of the run shows.
+    /// Returns whether the main regression is insufficient quorum overlap. That is a property of the rules, so there
+    /// is no event to show for it.
     #[must_use]
     pub fn is_about_overlap(&self) -> bool {
         self.cost.as_ref().is_some_and(|cost| cost.topic() == Topic::Overlap)
@@ -176,7 +191,8 @@ impl Comparison {
         new.map(|fault| fault.from).min()
     }
 
-    /// The moment of the edited run that the headline is about. Without one, it is that of the first quorum.
+    /// Returns the time in the edited run that best illustrates the headline. Falls back to the first new fault,
+    /// election or successful request.
     #[must_use]
     pub fn moment(&self) -> Time {
         let run = &self.edited;
@@ -190,19 +206,20 @@ impl Comparison {
     }
 }
 
-/// Whether a figure has clearly risen or fallen. Other seeds can only confirm or refute such a difference.
+/// Returns whether a measurement has clearly risen or fallen. Only such differences can be tested with other seeds.
 fn has_direction(one: &Difference) -> bool {
     one.original.cost() != one.edited.cost() && !is_alike(&one.original, &one.edited)
 }
 
-/// Whether times differ although the same things happen, or because another node wins the first election.
+/// Returns whether the runs may differ only through random timing: their outages have the same causes, or a different
+/// node wins the first election.
 fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -> bool {
     let causes = |run: &RunSummary| {
         let periods = run.outages.iter().flat_map(Outage::joined_periods);
         Vec::from_iter(periods.map(|(.., cause)| cause.without_elections().id()))
     };
     let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
-    // A run with few requests is usually staged, so a request that fails in it is not a matter of luck.
+    // A run with few requests is usually scripted by its author, so a request that fails in it is not a matter of luck.
     let raced = if edited.requests.len() > FEW_REQUESTS { &RACED[..] } else { &[Topic::Outages] };
     let differs = |one: &Difference| raced.contains(&one.topic()) && has_direction(one);
     aspects.iter().any(differs)
@@ -210,10 +227,19 @@ fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -
         && (causes(original) == causes(edited) || first_leader(original) != first_leader(edited))
 }
 
-/// The number of requests that were refused or timed out and have not succeeded since, and the number that were at all.
-pub(super) fn failures(run: &RunSummary) -> (usize, usize) {
-    let disturbed = run.requests.iter().filter(|request| request.is_disturbed());
-    (disturbed.clone().filter(|request| request.succeeded().is_none()).count(), disturbed.count())
+/// Counts of the requests that were rejected or timed out. Comparisons look at permanent failures first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct FailureCounts {
+    /// The requests that never succeeded.
+    pub permanent: usize,
+    /// All failed requests, including those that succeeded on a retry.
+    pub total: usize,
+}
+
+pub(super) fn failures(run: &RunSummary) -> FailureCounts {
+    let failed = run.requests.iter().filter(|request| request.is_disturbed());
+    let permanent = failed.clone().filter(|request| request.succeeded().is_none()).count();
+    FailureCounts { permanent, total: failed.count() }
 }
 
 pub(super) fn successes(run: &RunSummary) -> usize {
@@ -229,26 +255,26 @@ pub(super) fn first_tries(run: &RunSummary) -> usize {
 fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
     let (before, now) = (first_tries(original), first_tries(edited));
     // The last request may end just before or after the run does, and more requests that all succeed are no better.
-    let by_chance =
-        (before / 10).max((original.requests.len() != edited.requests.len() && before.min(now) > 0).into());
+    let by_chance = (before * REQUEST_NOISE_PERCENT / 100)
+        .max((original.requests.len() != edited.requests.len() && before.min(now) > 0).into());
     let is_clear =
         before.abs_diff(now) > by_chance && (before, now) != (original.requests.len(), edited.requests.len());
-    let (by_successes, by_failures) = (
-        if is_clear { before.cmp(&now) } else { Ordering::Equal },
-        failures(edited).cmp(&failures(original)),
-    );
+    // In both orderings, `Greater` means that the edited run is worse.
+    let by_successes = if is_clear { before.cmp(&now) } else { Ordering::Equal };
+    let by_failures = failures(edited).cmp(&failures(original));
     match (by_failures, by_successes) {
         (Ordering::Greater, _) | (Ordering::Equal, Ordering::Greater) => Effect::Worse,
         // A request that is no longer rejected because it gets no reply at all has not improved.
         (Ordering::Less, _) if now <= before && unfinished(edited, original).is_some() => Effect::Worse,
         (Ordering::Less, Ordering::Greater) | (Ordering::Equal, Ordering::Equal) => Effect::Neither,
-        // The row shows the first tries, and fewer of those are no gain.
+        // The table shows first-try successes, so a lower number must not be marked as better.
         (Ordering::Less, _) if now < before => Effect::Neither,
         (Ordering::Less, _) | (Ordering::Equal, Ordering::Less) => Effect::Better,
     }
 }
 
-/// Returns the aspects by topic. An improvement that only comes from a failure is not counted as a gain.
+/// Pairs the facts of both runs and sorts them by topic. An improvement that is a side effect of a failure is marked
+/// as neutral.
 fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut all = aspects(original, edited);
     all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, Fact::FirstTry(_)));
@@ -272,10 +298,13 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
                     || requests == Effect::Better
                         && new_failures(original, edited).first().is_some_and(is_lost_now)
             }
+            // A violation may be missing only because a check gave up or the run ended too early.
             Topic::Safety => is_undecided || aspect.at > Some(edited.end),
+            // Smaller quorums are no improvement if they no longer overlap.
             Topic::Tolerance | Topic::QuorumSize => is_unsafe,
             // Start-up can hide an outage, and the end of the run cuts one short.
             Topic::Outages => starts_later || edited.ends_in_outage(),
+            // Latency only covers successful requests, so it falls when the slow ones fail.
             Topic::Latency => now < before || requests == Effect::Worse,
             Topic::Liveness
             | Topic::Overlap
@@ -285,7 +314,8 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
             | Topic::Leaders => false,
         };
         // A slow request that used to fail is no cost either.
-        let is_slow_success = aspect.topic() == Topic::Latency && failures(edited).0 < failures(original).0;
+        let is_slow_success =
+            aspect.topic() == Topic::Latency && failures(edited).permanent < failures(original).permanent;
         if is_void && aspect.effect == Effect::Better || is_slow_success {
             aspect.effect = Effect::Neither;
         }
@@ -293,6 +323,7 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
     all
 }
 
+/// Selects the regression that the headline reports.
 fn main_cost<'a>(
     aspects: &'a [Difference],
     original: &RunSummary,
@@ -302,19 +333,22 @@ fn main_cost<'a>(
     let mut costs = aspects.iter().filter(|aspect| aspect.effect == Effect::Worse || is_new_failure(aspect));
     let first = costs.next()?;
     // If all requests get through in the end, a much longer outage says more than their retries.
-    let is_only_retries = first.topic() == Topic::Requests && failures(edited).0 <= failures(original).0;
-    let is_much_longer = edited.downtime().0 > original.downtime().0 * 3 / 2;
+    let is_only_retries =
+        first.topic() == Topic::Requests && failures(edited).permanent <= failures(original).permanent;
+    let is_much_longer = edited.downtime().0 > original.downtime().0 * MUCH_LONGER_PERCENT / 100;
     let says_more = |cost: &&Difference| cost.topic() == Topic::Outages && is_only_retries && is_much_longer;
     costs.find(says_more).or(Some(first))
 }
 
+/// Selects the improvement or neutral change that the headline reports. The more serious `cost` is, the more
+/// important a change must be to appear next to it.
 fn main_gain<'a>(
     aspects: &'a [Difference],
     cost: Option<&Difference>,
     faults_differ: bool,
 ) -> Option<&'a Difference> {
     let least_important = match cost.map(Difference::topic) {
-        // A cluster that is stuck can only be safer.
+        // If the cluster gets stuck, only a gain in safety is worth reporting.
         Some(Topic::Liveness) => Topic::Safety,
         Some(topic) if topic <= Topic::Outages && topic != Topic::Result => Topic::Latency,
         Some(_) | None => Topic::Leaders,
@@ -328,7 +362,7 @@ fn main_gain<'a>(
     let mut others = aspects.iter().filter(|aspect| {
         aspect.topic() <= least_important && Some(aspect.topic()) != cost.map(Difference::topic)
     });
-    // A table with different figures must not stand under a headline that says that nothing has changed.
+    // Fall back to a small difference, so that the headline does not say "the same" above a table that differs.
     let differs_slightly = |aspect: &&Difference| match (&aspect.original, &aspect.edited) {
         (Fact::Outage(before), Fact::Outage(now)) => {
             before.map(|(length, _)| ms(length)) != now.map(|(length, _)| ms(length))

@@ -1,23 +1,24 @@
 //! Finds the differences between two runs.
 
 use super::describe::LISTED_MAX;
-use super::traits::Topic;
+use super::traits::{EXACT, Tolerance, Topic};
 use super::{Fact, configuration_facts, facts};
 use crate::model::{Outcome, Time};
 use crate::verdict::{Request, RunResult, RunSummary};
 use std::mem::discriminant;
 
-/// With more requests than this, their replies and timeouts differ by chance.
+/// The maximum number of requests for which runs are compared request by request. In busier runs, individual replies
+/// and timeouts differ by chance.
 pub(super) const FEW_REQUESTS: usize = 8;
 
-/// Whether a difference is a gain or a cost.
+/// Whether a difference is an improvement or a regression.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// The edited run is better.
     Better,
     /// The edited run is worse.
     Worse,
-    /// It is only different.
+    /// Neither run is better.
     Neither,
 }
 
@@ -29,9 +30,9 @@ pub struct Difference {
     pub original: Fact,
     /// The fact in the edited run.
     pub edited: Fact,
-    /// Whether that is a gain or a cost.
+    /// Whether the edited run is better or worse in this respect.
     pub effect: Effect,
-    /// The moment that shows the fact in the edited run, or else in the original.
+    /// The time at which the fact can be observed in the edited run, or else in the original.
     pub at: Option<Time>,
 }
 
@@ -47,8 +48,12 @@ pub fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut differences = aspects(original, edited);
     differences.retain(|aspect| !is_alike(&aspect.original, &aspect.edited));
     // A client that gets its replies a little sooner has time for one more request.
-    let is_by_pace = original.requests.len() != edited.requests.len();
-    differences.retain(|one| !(is_by_pace && matches!((&one.original, &one.edited), (Fact::FirstTry(a), Fact::FirstTry(b)) if a.abs_diff(*b) == 1)));
+    if original.requests.len() != edited.requests.len() {
+        differences.retain(|one| match (&one.original, &one.edited) {
+            (Fact::FirstTry(before), Fact::FirstTry(now)) => before.abs_diff(*now) != 1,
+            _ => true,
+        });
+    }
     differences
 }
 
@@ -77,11 +82,11 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
     };
     let mut aspects: Vec<Difference> = all(edited, edited_rules).filter_map(compare).collect();
     aspects.extend(other_reply(original, edited));
-    aspects.sort_by_cached_key(|aspect| u64::from(aspect.edited.traits().rank));
+    aspects.sort_by_cached_key(|aspect| aspect.edited.traits().rank as u64);
     aspects
 }
 
-/// The first request that is answered in both runs, but differently.
+/// Finds the first request that gets different replies in the two runs.
 fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference> {
     if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW_REQUESTS {
         return None;
@@ -107,6 +112,7 @@ fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference>
     })
 }
 
+/// Returns whether two facts measure the same thing, regardless of their values.
 pub(super) fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
     match (one, other) {
         (Fact::Point(one, _), Fact::Point(other, _)) => one == other,
@@ -114,20 +120,23 @@ pub(super) fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
     }
 }
 
-/// Whether the costs of two facts of one kind differ by no more than its tolerance. No outage is never near an outage.
+/// Returns whether two measurements are equal within their tolerance. Even a very short outage differs from having
+/// none.
 fn is_near(one: &Fact, other: &Fact) -> bool {
-    let (least, percent) = one.traits().tolerance;
-    let is_near = |(a, b): (i64, i64)| a.abs_diff(b) <= least.0.max(a.min(b).unsigned_abs() * percent / 100);
+    let Tolerance { absolute, percent } = one.traits().tolerance;
+    let is_near =
+        |(a, b): (i64, i64)| a.abs_diff(b) <= absolute.0.max(a.min(b).unsigned_abs() * percent / 100);
     (*one == Fact::Outage(None)) == (*other == Fact::Outage(None))
         && one.cost().zip(other.cost()).is_some_and(is_near)
 }
 
+/// Returns whether two facts are too similar for their difference to be reported.
 pub(super) fn is_alike(one: &Fact, other: &Fact) -> bool {
     match (one, other) {
         (Fact::Outage(Some((_, cause))), Fact::Outage(Some((_, other_cause)))) => {
             is_near(one, other) && cause.without_elections().id() == other_cause.without_elections().id()
         }
-        _ if one.traits().tolerance.0.0 > 0 => is_near(one, other),
+        _ if one.traits().tolerance != EXACT => is_near(one, other),
         // Only the first few nodes are listed.
         (Fact::Leaders(a), Fact::Leaders(b))
         | (Fact::Result(Some(RunResult::Holders(a))), Fact::Result(Some(RunResult::Holders(b)))) => {

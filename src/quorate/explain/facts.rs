@@ -6,16 +6,19 @@ use crate::verdict::{
     Configuration, Finding, Outcome, Request, RequestOutcome, RunResult, RunSummary, Service,
 };
 
-/// Some requests of a run.
+/// Averaging nodes have converged if their values differ by at most this many hundredths, which allows for rounding.
+const CONVERGED_SPREAD: i64 = 1;
+
+/// A summary of the requests that share an outcome, such as a timeout.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Requests {
-    /// Their number.
+    /// The number of requests.
     pub count: usize,
-    /// The operation of the first.
+    /// The operation of the earliest request.
     pub first: Op,
 }
 
-/// One aspect of a run.
+/// An observation about a run or its quorum rules that can be compared between runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// The values of the acknowledged writes that are lost.
@@ -36,11 +39,11 @@ pub enum Fact {
     InDoubt(NodeSet),
     /// Whether an outage lasts to the end of the run.
     EndsInOutage(bool),
-    /// The writes that reach a node and time out, which leaves their clients in doubt until a reply comes.
+    /// The writes that reach a node but time out, so that the client does not know whether they took effect.
     Unconfirmed(Requests),
     /// What the protocol has decided.
     Result(Option<RunResult>),
-    /// Whether a point of the protocol is reached.
+    /// Whether the run reaches a milestone that the protocol defines.
     Point(&'static PropertyWord, bool),
     /// The values that a read returns. Runs are compared by the first read that differs.
     Read(Vec<Value>),
@@ -60,7 +63,7 @@ pub enum Fact {
     CrashesTolerated(u32),
     /// The number of nodes in the smallest quorum.
     SmallestQuorum(u32),
-    /// The Byzantine weight that cannot fork the log.
+    /// The largest total weight that Byzantine nodes can have without being able to fork the log.
     ByzantineWeightTolerated(u32),
     /// The nodes that lead, one after another.
     Leaders(Vec<NodeId>),
@@ -74,8 +77,8 @@ pub enum Fact {
     AvailableSites(Vec<String>),
 }
 
-/// Returns the facts about a run, each with the moment that shows it. Requests and outages that have ended before `since`
-/// are left out.
+/// Returns the facts about a run, each with the time at which it can be observed. Ignores requests and outages that
+/// ended before `since`.
 #[must_use]
 pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
     let requests = || run.requests.iter().filter(|one| one.ended().is_none_or(|at| at >= since));
@@ -134,7 +137,7 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
     ]);
     facts.extend(run.leaders.first().map(|first| (Fact::StartUp(Span(first.from.0.0)), Some(first.from.0))));
     if let Some((RunResult::Mean(least, most), at)) = run.result
-        && most - least <= 1
+        && most - least <= CONVERGED_SPREAD
     {
         facts.push((Fact::Convergence(Span(at.0)), Some(at)));
     }
@@ -157,7 +160,8 @@ pub fn configuration_facts(configuration: &Configuration) -> Vec<Fact> {
 }
 
 impl Fact {
-    /// How bad it is. A fact without a cost is neither good nor bad.
+    /// Returns a score for comparing two facts of the same variant, where higher is worse. Quantities that are better
+    /// when larger are negated. Returns `None` for neutral facts, such as which node leads.
     pub(crate) fn cost(&self) -> Option<i64> {
         match self {
             Self::Lost(values) => Some(values.len() as i64),
@@ -187,14 +191,14 @@ impl Fact {
         }
     }
 
-    /// Whether it says that the run has failed, or that the quorum rules are unsafe.
+    /// Returns whether the fact reports a failed run or unsafe quorum rules.
     #[must_use]
     pub fn is_alarming(&self) -> bool {
         self.traits().tone == Tone::Bad && self.cost() > Some(0)
     }
 
-    /// The fact without its details, so that runs with the same kind of outcome compare equal. `None` if it says that
-    /// something does not happen, or is too fine to be a kind of outcome.
+    /// Replaces the fact's details with placeholders, so that runs with the same kind of outcome compare equal.
+    /// Returns `None` if the fact reports an absence, or a detail such as latency.
     #[must_use]
     pub fn kind(&self) -> Option<Self> {
         if self.cost() == Some(0) && !matches!(self, Self::CrashesTolerated(_)) {

@@ -11,11 +11,12 @@ use super::{Comparison, Difference, Effect, Fact, Period, Subject};
 use crate::model::{Lang, Text, said};
 use crate::verdict::{Impairment, RequestOutcome, RunResult};
 
-/// What is said about two runs without a difference.
+/// The headline for two runs that do not differ.
 pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
 
 impl Comparison {
-    /// States the main gain and the main cost, a failure that remains, and who can continue if a fault is still in effect.
+    /// Describes the main improvement, the main regression and any failure of both runs. If a fault lasts to the end,
+    /// also names the nodes that can continue.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
         let Some(sides) = self.edited.survivors else { return self.news(lang) };
@@ -28,6 +29,7 @@ impl Comparison {
             + &said!(lang, "In the end, {nodes} can continue without {others}.", nodes, others)
     }
 
+    /// Joins the main improvement, the main regression and any remaining failure into one or two sentences.
     fn news(&self, lang: Lang) -> String {
         let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == Effect::Better);
         let is_grave = self
@@ -82,9 +84,8 @@ impl Comparison {
         faults.next().filter(|_| is_new && self.edited.shards.len() == 1 && faults.next().is_none())
     }
 
+    /// Describes one difference. A new outage is described by its fault if exactly one fault coincides with it.
     fn clause(&self, aspect: &Difference, lang: Lang) -> String {
-        let instead =
-            |text: Text, before: u64, now: u64| text.with(lang, &[("before", &before), ("now", &now)]);
         if (aspect.topic(), aspect.effect) == (Topic::Outages, Effect::Worse)
             && !matches!(aspect.edited, Fact::InDoubt(_))
             && let Some(fault) = self.stopping_fault()
@@ -97,6 +98,13 @@ impl Comparison {
             };
             return text.with(lang, &[("fault", &impairment(fault.kind, lang))]);
         }
+        self.contrast(aspect, lang)
+    }
+
+    /// Returns a clause that contrasts a fact of the edited run with the same fact of the original.
+    fn contrast(&self, aspect: &Difference, lang: Lang) -> String {
+        let instead =
+            |text: Text, before: u64, now: u64| text.with(lang, &[("before", &before), ("now", &now)]);
         match (&aspect.original, &aspect.edited) {
             _ if aspect.topic() == Topic::Safety && aspect.at > Some(self.edited.end) => {
                 said!(lang, "this run ends before the point where the original run fails")
@@ -200,7 +208,7 @@ impl Comparison {
         }
     }
 
-    /// Says how the requests fare. A single request that fares differently is named.
+    /// Describes how the outcomes of requests have changed. If only one request is affected, names that request.
     fn requests(&self, effect: Effect, lang: Lang) -> String {
         let (original, edited) = (&*self.original, &*self.edited);
         let (worse, better) = (new_failures(edited, original), new_failures(original, edited));
@@ -215,7 +223,7 @@ impl Comparison {
             (Effect::Better, [], [one]) => edited.counterpart(one).filter(|one| one.succeeded().is_some()),
             _ => None,
         };
-        let [(failed_before, _), (failed, _)] = [original, edited].map(failures);
+        let [failed_before, failed] = [original, edited].map(|run| failures(run).permanent);
         match single {
             _ if is_hopeless && writes().all(|one| one.outcome == RequestOutcome::Refused) => {
                 said!(lang, "every write is rejected")
@@ -260,6 +268,7 @@ impl Comparison {
     }
 }
 
+/// Describes how the protocol's result, such as the chosen value, has changed.
 fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
     match (before, now) {
         (RunResult::Chosen(before), RunResult::Chosen(now)) => {

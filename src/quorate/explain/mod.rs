@@ -1,8 +1,13 @@
-//! Compares the summaries of runs, and puts their facts into words.
+//! Compares an edited run with its original, and describes the differences.
 //!
-//! `facts` lists what matters about a run, and `traits` says how much. `diff` finds where two runs differ, `comparison` chooses
-//! what to report, and `subject` finds the request, outage or event that this is about. `describe`, `headline` and `table` put
-//! their results into words. The reason for a difference comes from [`crate::cause`], which reads the trace.
+//! 1. `facts` extracts comparable facts from a run's summary, such as its lost writes and its longest outage.
+//!    `traits` assigns each kind of fact a rank, a topic and a tolerance.
+//! 2. `diff` pairs each fact with the same fact of the other run. Such a pair is called an *aspect*.
+//! 3. `comparison` selects the main improvement (the *gain*) and the main regression (the *cost*).
+//! 4. `subject` finds the request, outage or event that each of them concerns.
+//! 5. `describe`, `headline` and `table` produce the text.
+//!
+//! This module reads only summaries. [`crate::cause`] reads the trace to explain why the runs differ.
 
 crate::model::translations!(crate::explain);
 

@@ -6,7 +6,7 @@ use crate::model::{NodeSet, OutageCause, Time};
 use crate::verdict::{Outage, Request, RunResult, RunSummary, Tenure};
 use std::collections::BTreeMap;
 
-/// The outages of each run that are compared.
+/// Only this many of each run's longest outages are compared, because the comparison takes quadratic time.
 const OUTAGES_MAX: usize = 20;
 
 /// A part of an outage with one cause.
@@ -19,7 +19,7 @@ pub(crate) struct Period {
 }
 
 impl Period {
-    /// The periods of an outage.
+    /// Splits an outage into periods by cause.
     pub(crate) fn all(outage: &Outage) -> impl Iterator<Item = Self> + use<> {
         let shard = outage.shard;
         outage.joined_periods().into_iter().map(move |(from, until, cause)| Self {
@@ -30,7 +30,8 @@ impl Period {
         })
     }
 
-    /// The period in which a run ends, if that is in an outage. It begins with the first one that has this kind of cause.
+    /// Returns the final period of an outage that lasts to the end of the run. Adjacent periods with the same kind of
+    /// cause are merged.
     pub(crate) fn last(run: &RunSummary) -> Option<Self> {
         let all = Self::all(run.outages.iter().find(|outage| outage.end_event.is_none())?);
         all.reduce(
@@ -41,7 +42,7 @@ impl Period {
     }
 }
 
-/// What a finding is about.
+/// The request, outage or event whose cause is to be explained.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Subject {
     /// An acknowledged write that is lost.
@@ -55,25 +56,26 @@ pub(crate) enum Subject {
     Outage(Period),
     /// The protocol's result.
     Result,
-    /// A point of the protocol, which is reached at this time.
+    /// A protocol milestone that is reached at this time.
     Point(Time),
-    /// A node that comes to lead or to hold a lock.
+    /// A node becomes the leader or acquires a lock.
     Takeover(Tenure),
     /// A property of the quorum rules, and how it compares.
     Rules(Fact, Effect),
 }
 
-/// A subject, and the run that has it.
+/// The request, outage or event behind a difference, with the run and the time in which it occurs.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Focus {
     pub subject: Subject,
-    /// A gain is explained by what went wrong in the original.
+    /// Whether the subject is in the original run. An improvement is explained by what went wrong there.
     pub is_of_original: bool,
-    /// The moment that shows it.
+    /// The time at which the subject is best observed.
     pub at: Option<Time>,
 }
 
 impl Focus {
+    /// Finds the request, outage or event that best illustrates a difference.
     pub(super) fn of(aspect: &Difference, original: &RunSummary, edited: &RunSummary) -> Option<Self> {
         let is_of_original = match (aspect.topic(), &aspect.edited) {
             (Topic::Overlap | Topic::Tolerance | Topic::QuorumSize, _)
@@ -121,6 +123,7 @@ impl Focus {
         };
         let at = match &subject {
             Subject::Request(Request { operation, timed_out: Some(until), .. }) => {
+                // Show the fault that interrupted the request, because nothing visible happens at the timeout.
                 let starts = run.impairments.iter().map(|fault| fault.from);
                 Some(
                     starts
@@ -158,7 +161,7 @@ impl Focus {
 }
 
 impl RunSummary {
-    /// The request of this run that is the same as one of another run.
+    /// Finds the request in this run that has the same command as `request`, which is from another run.
     pub(crate) fn counterpart(&self, request: &Request) -> Option<&Request> {
         self.requests.iter().find(|one| one.operation.command == request.operation.command)
     }
@@ -168,7 +171,7 @@ fn latency(request: &Request) -> Option<u64> {
     Some((request.succeeded()? - request.operation.called).0)
 }
 
-/// The request that takes the most additional time in `run`.
+/// Finds the request whose latency in `run` exceeds its latency in `other` by the most.
 fn most_delayed(run: &RunSummary, other: &RunSummary) -> Option<Subject> {
     let known: BTreeMap<_, _> =
         other.requests.iter().map(|one| (one.operation.command.request, latency(one))).collect();
@@ -187,7 +190,8 @@ pub(super) fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request
     Some(*both.find(|(own, theirs)| own.ended().is_none() && completes(own, theirs))?.0)
 }
 
-/// The first of some tenures at which their sequence of nodes leaves that of others.
+/// Returns the first leader or lock holder in `own` that differs from the one at the same position in `others`.
+/// Consecutive tenures of one node count as one.
 fn successor(own: &[Tenure], others: &[Tenure]) -> Option<Tenure> {
     let [own, others] =
         [own, others].map(|all| Vec::from_iter(all.chunk_by(|a, b| a.node == b.node).map(|same| same[0])));
@@ -196,16 +200,30 @@ fn successor(own: &[Tenure], others: &[Tenure]) -> Option<Tenure> {
     own.into_iter().enumerate().find(differs).map(|(_, tenure)| tenure)
 }
 
-/// The requests of `run` that fare worse than in `other`.
+/// Returns the requests that have a worse outcome in `run` than in `other`.
 pub(super) fn new_failures<'a>(run: &'a RunSummary, other: &RunSummary) -> Vec<&'a Request> {
-    let severity = |one: &Request| u8::from(one.is_disturbed()) * (1 + u8::from(one.succeeded().is_none()));
+    #[derive(Clone, Copy, PartialEq, PartialOrd)]
+    enum Severity {
+        Unaffected,
+        Retried,
+        Failed,
+    }
+    let severity = |one: &Request| match (one.is_disturbed(), one.succeeded()) {
+        (false, _) => Severity::Unaffected,
+        (true, Some(_)) => Severity::Retried,
+        (true, None) => Severity::Failed,
+    };
     let id = |one: &Request| one.operation.command.request;
     let known: BTreeMap<_, _> =
         other.requests.iter().filter(|one| one.is_disturbed()).map(|one| (id(one), severity(one))).collect();
-    run.requests.iter().filter(|one| severity(one) > known.get(&id(one)).copied().unwrap_or(0)).collect()
+    run.requests
+        .iter()
+        .filter(|one| severity(one) > known.get(&id(one)).copied().unwrap_or(Severity::Unaffected))
+        .collect()
 }
 
-/// The period in `run` that has the most time in which `other` has no outage of the same cause.
+/// Finds the outage period that adds the most downtime to `run`. Time during which `other` has an outage with the
+/// same cause does not count.
 fn new_outage(run: &RunSummary, other: &RunSummary) -> Option<Period> {
     let periods =
         |run: &RunSummary| Vec::from_iter(run.longest_outages(OUTAGES_MAX).into_iter().flat_map(Period::all));
@@ -216,7 +234,9 @@ fn new_outage(run: &RunSummary, other: &RunSummary) -> Option<Period> {
             .filter(|known| known.cause.without_elections().id() == own.cause.without_elections().id());
         let shared =
             alike.map(|known| own.until.min(known.until).0.saturating_sub(own.from.max(known.from).0));
-        ((own.until - own.from).0.saturating_sub(shared.sum()), own.until - own.from)
+        let length = own.until - own.from;
+        let unshared = length.0.saturating_sub(shared.sum());
+        (unshared, length)
     };
     periods(run).into_iter().max_by_key(new_time)
 }

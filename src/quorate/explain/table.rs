@@ -6,7 +6,7 @@ use super::{Comparison, Difference, Effect, Fact};
 use crate::model::{Lang, Undecided, said};
 use crate::verdict::{Finding, Outcome, RunResult, RunSummary};
 
-/// The number of rows that are shown where room is short.
+/// The number of rows in the compact form of the table.
 const MAIN_ROWS: usize = 2;
 
 /// One aspect in which the runs differ.
@@ -21,7 +21,7 @@ pub struct Row {
     pub effect: Effect,
     /// Whether the difference disappears with other seeds.
     pub is_luck: bool,
-    /// Whether it is one of the two rows that are shown where room is short.
+    /// Whether the row also appears in the compact, two-row form of the table.
     pub is_main: bool,
 }
 
@@ -44,7 +44,9 @@ impl Comparison {
         };
         let mut rows: Vec<(Row, &Difference)> =
             self.aspects.iter().filter_map(|aspect| Some((row(aspect)?, aspect))).collect();
+        // Safety is always the first row.
         rows.sort_by_cached_key(|(_, aspect)| u64::from(!matches!(aspect.edited, Fact::Violation(_))));
+        // Prefer the rows that the headline mentions, and then those that are better or worse.
         for _ in 0..MAIN_ROWS {
             let others = rows.iter_mut().filter(|(row, _)| !row.is_main);
             let main = others
@@ -96,6 +98,7 @@ impl Comparison {
     }
 }
 
+/// Formats a fact's value for a table cell.
 fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
     let yes_or_no = |is_so: bool| if is_so { said!(lang, "yes") } else { said!(lang, "no") };
     let is_open = |finding: &Finding| matches!(finding, Finding::CutShort(_) | Finding::Undecided(..));

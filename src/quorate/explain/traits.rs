@@ -22,6 +22,37 @@ pub(crate) enum Topic {
     Leaders,
 }
 
+/// The order in which facts are listed, most important first. Facts of equal rank keep their order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Rank {
+    // Failures of this run come first, starting with the most concrete one.
+    LostWrite,
+    Violation,
+    Stuck,
+    Undecided,
+    // Unsafe quorum rules matter even if this run happens to pass.
+    DisjointQuorums,
+    LoneForker,
+    // What the clients and the protocol experience in a run that has not failed.
+    StaleRead,
+    InDoubt,
+    Result,
+    Milestone,
+    Availability,
+    UnconfirmedWrite,
+    Rejection,
+    Timeout,
+    OutageOrReply,
+    // Properties of the quorum rules, which are the same in every run.
+    CrashTolerance,
+    QuorumSize,
+    ByzantineTolerance,
+    // Details that almost any edit changes.
+    Leaders,
+    FirstTry,
+    Latency,
+}
+
 /// How much attention a fact deserves if it occurs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Tone {
@@ -34,7 +65,7 @@ pub(crate) enum Tone {
 }
 
 impl Tone {
-    /// Its CSS class.
+    /// Returns the CSS class that colours an outcome of this severity.
     pub(crate) const fn class(self) -> &'static str {
         ["tone-good", "tone-plain", "tone-mild", "tone-warn", "tone-bad"][self as usize]
     }
@@ -47,65 +78,71 @@ pub fn severity(class: &str) -> u64 {
     classes.iter().position(|known| *known == class).unwrap_or(0) as u64
 }
 
-/// The difference within which two lengths of time count as equal: a fixed part, or a percentage of the shorter one.
-pub(super) type Tolerance = (Span, u64);
+/// How far two durations may differ and still count as equal. The larger of the two limits applies.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Tolerance {
+    pub absolute: Span,
+    /// A percentage of the shorter duration.
+    pub percent: u64,
+}
 
-const EXACT: Tolerance = (Span(0), 0);
-const NEAR: Tolerance = (Span::ms(5), 10);
-/// The first election depends on random timeouts alone.
-const START_UP: Tolerance = (Span::ms(50), 0);
+pub(super) const EXACT: Tolerance = Tolerance { absolute: Span(0), percent: 0 };
+/// Allows for random message delays, which shift most durations slightly after any edit.
+const NEAR: Tolerance = Tolerance { absolute: Span::ms(5), percent: 10 };
+/// Allows for the random timeouts that decide when the first election happens.
+const START_UP: Tolerance = Tolerance { absolute: Span::ms(50), percent: 0 };
 
-/// A row of the table.
+/// How one kind of fact is ranked, compared and displayed.
 pub(crate) struct Traits {
     /// The position in a list of facts, such as the labels of the outcome bar. The lowest comes first.
-    pub rank: u8,
+    pub rank: Rank,
     pub topic: Topic,
     pub tone: Tone,
     pub tolerance: Tolerance,
     /// The name of its row in **What changed**, if it can have one.
     pub row: Option<Text>,
-    /// The fact without its details, if its clause has any.
+    /// A label without counts or names. If it is `None`, the fact's full description is used.
     pub label: Option<Text>,
 }
 
 impl Fact {
-    /// How this kind of fact is treated.
+    /// Returns the rank, topic, tolerance and labels for this kind of fact.
     #[rustfmt::skip]
     pub(crate) fn traits(&self) -> Traits {
-        use {Tone::{Bad, Good, Mild, Plain, Warn}, Topic as T};
+        use {Rank as R, Tone::{Bad, Good, Mild, Plain, Warn}, Topic as T};
         const RESULT: Option<Text> = Some(text!("Result"));
         const CRASHES: Option<Text> = Some(text!("Crashes tolerated"));
         let (rank, topic, tone, tolerance, row, label) = match self {
-            Self::Lost(_) => (0, T::Safety, Bad, EXACT, Some(text!("Acknowledged writes lost")), Some(text!("a write is lost"))),
-            Self::Violation(_) => (1, T::Safety, Bad, EXACT, Some(text!("Safety in this run")), None),
-            Self::Stuck(_) => (2, T::Liveness, Bad, EXACT, Some(text!("Stuck at the end")), None),
-            Self::Undecided(_) => (3, T::Liveness, Warn, EXACT, None, None),
-            Self::DisjointQuorums(_) => (4, T::Overlap, Bad, EXACT, Some(text!("Quorums overlap")), Some(text!("quorums can be disjoint"))),
-            Self::LoneForker(_) => (5, T::Overlap, Bad, EXACT, Some(text!("Node that could fork the log")), None),
-            Self::Stale(_) => (6, T::Staleness, Warn, EXACT, Some(text!("Stale reads")), Some(text!("a read is stale"))),
-            Self::InDoubt(_) => (7, T::Outages, Warn, EXACT, Some(text!("Blocked in doubt")), Some(text!("participants are blocked in doubt"))),
-            Self::Result(Some(RunResult::Holders(nodes))) if nodes.len() > LISTED_MAX => (18, T::Leaders, Good, EXACT, RESULT, None),
-            Self::Result(Some(RunResult::Holders(_))) => (18, T::Result, Good, EXACT, RESULT, None),
-            Self::Result(_) => (8, T::Result, Good, EXACT, RESULT, None),
-            Self::Point(point, occurs) => (9, T::Result, Good, EXACT, Some(point.name), occurs.then_some(point.name)),
-            Self::AvailableSites(_) => (10, T::Outages, Good, EXACT, None, None),
-            Self::EndsInOutage(_) => (10, T::Outages, Warn, EXACT, Some(text!("Outage at the end")), None),
-            Self::Unconfirmed(_) => (11, T::Requests, Warn, EXACT, None, Some(text!("a write arrives but times out"))),
-            Self::Refused(_) => (12, T::Requests, Mild, EXACT, None, Some(text!("a request is rejected"))),
-            Self::TimedOut(_) => (13, T::Requests, Mild, EXACT, None, Some(text!("a request times out"))),
-            Self::Outage(_) => (14, T::Outages, Plain, NEAR, Some(text!("Longest outage")), Some(text!("there is an outage"))),
-            Self::Downtime(_) => (14, T::Outages, Good, NEAR, Some(text!("Total outage time")), None),
-            Self::StartUp(_) => (14, T::Outages, Good, START_UP, Some(text!("Time to first leader")), None),
-            Self::Read(_) => (14, T::Replies, Good, EXACT, Some(text!("First read that differs")), None),
-            Self::Conditional(..) => (14, T::Replies, Good, EXACT, Some(text!("Conditional write takes effect")), None),
-            Self::CrashesTolerated(0) => (15, T::Tolerance, Mild, EXACT, CRASHES, None),
-            Self::CrashesTolerated(_) => (15, T::Tolerance, Good, EXACT, CRASHES, None),
-            Self::SmallestQuorum(_) => (16, T::QuorumSize, Good, EXACT, Some(text!("Nodes in smallest quorum")), None),
-            Self::ByzantineWeightTolerated(_) => (17, T::QuorumSize, Good, EXACT, Some(text!("Byzantine weight tolerated")), None),
-            Self::Leaders(_) => (18, T::Leaders, Good, EXACT, Some(text!("Leaders")), None),
-            Self::FirstTry(_) => (19, T::Requests, Good, EXACT, Some(text!("Succeeded on first try")), None),
-            Self::Latency(_) => (20, T::Latency, Good, NEAR, Some(text!("Slowest successful request")), None),
-            Self::Convergence(_) => (20, T::Latency, Good, NEAR, Some(text!("Time to converge")), None),
+            Self::Lost(_) => (R::LostWrite, T::Safety, Bad, EXACT, Some(text!("Acknowledged writes lost")), Some(text!("a write is lost"))),
+            Self::Violation(_) => (R::Violation, T::Safety, Bad, EXACT, Some(text!("Safety in this run")), None),
+            Self::Stuck(_) => (R::Stuck, T::Liveness, Bad, EXACT, Some(text!("Stuck at the end")), None),
+            Self::Undecided(_) => (R::Undecided, T::Liveness, Warn, EXACT, None, None),
+            Self::DisjointQuorums(_) => (R::DisjointQuorums, T::Overlap, Bad, EXACT, Some(text!("Quorums overlap")), Some(text!("quorums can be disjoint"))),
+            Self::LoneForker(_) => (R::LoneForker, T::Overlap, Bad, EXACT, Some(text!("Node that could fork the log")), None),
+            Self::Stale(_) => (R::StaleRead, T::Staleness, Warn, EXACT, Some(text!("Stale reads")), Some(text!("a read is stale"))),
+            Self::InDoubt(_) => (R::InDoubt, T::Outages, Warn, EXACT, Some(text!("Blocked in doubt")), Some(text!("participants are blocked in doubt"))),
+            Self::Result(Some(RunResult::Holders(nodes))) if nodes.len() > LISTED_MAX => (R::Leaders, T::Leaders, Good, EXACT, RESULT, None),
+            Self::Result(Some(RunResult::Holders(_))) => (R::Leaders, T::Result, Good, EXACT, RESULT, None),
+            Self::Result(_) => (R::Result, T::Result, Good, EXACT, RESULT, None),
+            Self::Point(point, occurs) => (R::Milestone, T::Result, Good, EXACT, Some(point.name), occurs.then_some(point.name)),
+            Self::AvailableSites(_) => (R::Availability, T::Outages, Good, EXACT, None, None),
+            Self::EndsInOutage(_) => (R::Availability, T::Outages, Warn, EXACT, Some(text!("Outage at the end")), None),
+            Self::Unconfirmed(_) => (R::UnconfirmedWrite, T::Requests, Warn, EXACT, None, Some(text!("a write arrives but times out"))),
+            Self::Refused(_) => (R::Rejection, T::Requests, Mild, EXACT, None, Some(text!("a request is rejected"))),
+            Self::TimedOut(_) => (R::Timeout, T::Requests, Mild, EXACT, None, Some(text!("a request times out"))),
+            Self::Outage(_) => (R::OutageOrReply, T::Outages, Plain, NEAR, Some(text!("Longest outage")), Some(text!("there is an outage"))),
+            Self::Downtime(_) => (R::OutageOrReply, T::Outages, Good, NEAR, Some(text!("Total outage time")), None),
+            Self::StartUp(_) => (R::OutageOrReply, T::Outages, Good, START_UP, Some(text!("Time to first leader")), None),
+            Self::Read(_) => (R::OutageOrReply, T::Replies, Good, EXACT, Some(text!("First read that differs")), None),
+            Self::Conditional(..) => (R::OutageOrReply, T::Replies, Good, EXACT, Some(text!("Conditional write takes effect")), None),
+            Self::CrashesTolerated(0) => (R::CrashTolerance, T::Tolerance, Mild, EXACT, CRASHES, None),
+            Self::CrashesTolerated(_) => (R::CrashTolerance, T::Tolerance, Good, EXACT, CRASHES, None),
+            Self::SmallestQuorum(_) => (R::QuorumSize, T::QuorumSize, Good, EXACT, Some(text!("Nodes in smallest quorum")), None),
+            Self::ByzantineWeightTolerated(_) => (R::ByzantineTolerance, T::QuorumSize, Good, EXACT, Some(text!("Byzantine weight tolerated")), None),
+            Self::Leaders(_) => (R::Leaders, T::Leaders, Good, EXACT, Some(text!("Leaders")), None),
+            Self::FirstTry(_) => (R::FirstTry, T::Requests, Good, EXACT, Some(text!("Succeeded on first try")), None),
+            Self::Latency(_) => (R::Latency, T::Latency, Good, NEAR, Some(text!("Slowest successful request")), None),
+            Self::Convergence(_) => (R::Latency, T::Latency, Good, NEAR, Some(text!("Time to converge")), None),
         };
         Traits { rank, topic, tone, tolerance, row, label }
     }

@@ -194,8 +194,8 @@ impl RangeSearch {
         // An outage or a retry says less about a weight than that one crash stops the cluster.
         kinds.sort_by_cached_key(|kind| match () {
             () if matches!(kind, Fact::Outage(_)) => u64::MAX,
-            () if *kind == Fact::CrashesTolerated(0) => Fact::EndsInOutage(true).traits().rank.into(),
-            () => kind.traits().rank.into(),
+            () if *kind == Fact::CrashesTolerated(0) => Fact::EndsInOutage(true).traits().rank as u64,
+            () => kind.traits().rank as u64,
         });
         (summary.verdict.outcome(), kinds)
     }
