@@ -12,6 +12,10 @@ use crate::sim::{FaultSpec, FaultType, Kind};
 
 /// The most obstacles that one sentence names.
 const OBSTACLES_MAX: usize = 3;
+/// The number of sentences that an explanation keeps when another sentence is added, so that it fits in a caption.
+pub(super) const LEAD_SENTENCES: usize = 2;
+/// The number of round trips after which a silent voter is no longer expected to reply.
+const OVERDUE_ROUND_TRIPS: u64 = 3;
 
 /// An explanation that is being put together.
 #[derive(Default)]
@@ -272,8 +276,8 @@ impl Reading<'_> {
         let is_hopeless = rules_out(&of_voters);
         let (period, is_refused) = (self.period(round), tally.result == RoundResult::Refused);
         // A voter that has been silent for several round trips is not about to reply.
-        let is_overdue =
-            tally.end.is_some() || (period.1 - period.0).0 > 3 * self.run.cluster.plan().round_trip().0;
+        let is_overdue = tally.end.is_some()
+            || (period.1 - period.0).0 > OVERDUE_ROUND_TRIPS * self.run.cluster.plan().round_trip().0;
         let absent = Vec::from_iter(
             gaps.iter().filter(|(_, gap)| gap.is_final() || is_overdue && *gap == Gap::Silent).copied(),
         );

@@ -1,6 +1,6 @@
 //! Explains the findings of a comparison, the most important first, until one has a cause.
 
-use super::account::Account;
+use super::account::{Account, LEAD_SENTENCES};
 use super::bar::Shown;
 use super::parting::Pair;
 use super::request::name;
@@ -70,7 +70,9 @@ impl Run<'_> {
             Subject::Violation => {
                 let parting = Pair::new(self, original, at).parting(None).unwrap_or_default();
                 Some(match focus.is_of_original {
-                    true => parting.first(2).and(original.alone(&focus.subject).map(Account::of_original)),
+                    true => parting
+                        .first(LEAD_SENTENCES)
+                        .and(original.alone(&focus.subject).map(Account::of_original)),
                     // A violation needs rounds that are won, unless a new fault leads to it.
                     false
                         if parting.round.as_ref().is_some_and(|round| !round.is_won())
@@ -141,7 +143,12 @@ impl Run<'_> {
         // If an earlier round is what differs, a step that only this run takes connects it with the reply.
         let is_earlier = parting.round.as_ref().is_some_and(|round| round.began() < request.operation.called);
         let link = self.own_step(original, at).filter(|_| is_earlier).map(|rule| self.timed_step(rule));
-        Some(parting.first(2 - usize::from(link.is_some())).concluding(link).concluding(conclusion))
+        Some(
+            parting
+                .first(LEAD_SENTENCES - usize::from(link.is_some()))
+                .concluding(link)
+                .concluding(conclusion),
+        )
     }
 
     /// Explains a read that no longer has siblings by two writes that no longer overlap.
@@ -233,10 +240,16 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
             });
         match is_of_original {
             true => Some(
-                parting.unwrap_or_default().without_original().first(2).and(step.map(Account::of_original)),
+                parting
+                    .unwrap_or_default()
+                    .without_original()
+                    .first(LEAD_SENTENCES)
+                    .and(step.map(Account::of_original)),
             ),
             false => parting
-                .map(|parting| parting.first(2).concluding(rule.map(|rule| run.timed_step(rule))))
+                .map(|parting| {
+                    parting.first(LEAD_SENTENCES).concluding(rule.map(|rule| run.timed_step(rule)))
+                })
                 .or(step),
         }
     }
@@ -270,7 +283,7 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
                 Some(
                     pair.parting(None)
                         .unwrap_or_default()
-                        .first(2)
+                        .first(LEAD_SENTENCES)
                         .and(step().map(|step| Account::of(step).of_original())),
                 )
             });
@@ -312,7 +325,7 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
             Some(parting) if parting.round.is_none() && stopped.is_some() && deciding.is_some() => {
                 Some(parting.and(election()))
             }
-            Some(parting) => Some(parting.first(2).concluding(step())),
+            Some(parting) => Some(parting.first(LEAD_SENTENCES).concluding(step())),
             None => outage
                 .and_then(|period| self.outage(&period))
                 .or_else(election)

@@ -1,6 +1,6 @@
 //! Connects a new fault with a finding whose deciding round does not show it.
 
-use super::account::Account;
+use super::account::{Account, LEAD_SENTENCES};
 use super::bar::Shown;
 use super::run::{Run, at_ms, ends_before, joined, nodes};
 use super::votes::Gap;
@@ -43,7 +43,9 @@ impl Run<'_> {
             .or_else(|| earlier.find_map(first_stopped))
             .or_else(|| self.comeback(&account, focus?))
         {
-            Some(effect) if account.clauses.len() > 2 => account.without_original().after(effect.first(1)),
+            Some(effect) if account.clauses.len() > LEAD_SENTENCES => {
+                account.without_original().after(effect.first(1))
+            }
             Some(effect) => account.after(effect.first(1)),
             None => account,
         }

@@ -1,6 +1,6 @@
 //! Explains a gain by what goes wrong in the original run, and by what prevents that now.
 
-use super::account::Account;
+use super::account::{Account, LEAD_SENTENCES};
 use super::bar::Shown;
 use super::parting::Pair;
 use super::request::name;
@@ -20,30 +20,7 @@ impl Run<'_> {
         let (moved, kept) = (self.moved(&before.faults), self.kept(&before.faults));
         let own_rule =
             || self.own_rule(original, self.summary.end).map(|rule| Account::of(self.timed_step(rule)));
-        let same_round = || {
-            let reading = self.read_around(at);
-            let round = reading.find(before.round.as_ref()?.key, false)?;
-            match round.tally() {
-                None => {
-                    Some(Account::of(words!("{name} now needs no confirmation", name = reading.name(round))))
-                }
-                Some(_) => {
-                    let margin = reading
-                        .margin(round, &reading.gaps(round))
-                        .filter(|_| round.is_won() && !before.faults.is_empty());
-                    margin.or_else(|| {
-                        let of_asker = self.moved(self.former).filter(|fault| {
-                            round.askers.iter().any(|node| self.impairment(fault).stops(node))
-                        });
-                        Some(self.despite(
-                            moved.or(of_asker),
-                            reading.period(round).1,
-                            reading.success(round)?,
-                        ))
-                    })
-                }
-            }
-        };
+        let same_round = || self.same_round_now(&before, at);
         // The fault may no longer matter because of an earlier difference, such as another leader.
         let is_spared = || {
             if let Some(round) = moved.and_then(|_| Pair::new(self, original, at).other_results()) {
@@ -57,7 +34,7 @@ impl Run<'_> {
             // A round that still fails does not explain a gain.
             let harmless =
                 harmless.filter(|one| moved.is_some() || one.round.as_ref().is_none_or(Shown::is_won));
-            parting.unwrap_or_default().first(2).and(harmless)
+            parting.unwrap_or_default().first(LEAD_SENTENCES).and(harmless)
         };
         let now = match subject {
             Subject::Loss(write) => {
@@ -117,6 +94,27 @@ impl Run<'_> {
             before.clauses.drain(..before.clauses.len().saturating_sub(1));
         }
         Some(now.and(Some(before.first(count).of_original())))
+    }
+
+    /// Describes how the round that `before` blames in the original run goes in this run.
+    fn same_round_now(&self, before: &Account, at: Time) -> Option<Account> {
+        let moved = self.moved(&before.faults);
+        let reading = self.read_around(at);
+        let round = reading.find(before.round.as_ref()?.key, false)?;
+        match round.tally() {
+            None => Some(Account::of(words!("{name} now needs no confirmation", name = reading.name(round)))),
+            Some(_) => {
+                let margin = reading
+                    .margin(round, &reading.gaps(round))
+                    .filter(|_| round.is_won() && !before.faults.is_empty());
+                margin.or_else(|| {
+                    let of_asker = self
+                        .moved(self.former)
+                        .filter(|fault| round.askers.iter().any(|node| self.impairment(fault).stops(node)));
+                    Some(self.despite(moved.or(of_asker), reading.period(round).1, reading.success(round)?))
+                })
+            }
+        }
     }
 
     /// The step that ends a period of the `original` run, if this run takes it at the same time.

@@ -2,7 +2,7 @@
 //! them matter.
 
 use super::Cause;
-use super::account::Account;
+use super::account::{Account, LEAD_SENTENCES};
 use super::run::{Run, ends_before};
 use crate::explain::{Comparison, Focus, Luck, Period, Subject};
 use crate::model::listed_with_and;
@@ -19,8 +19,12 @@ const SLICE: u32 = 256;
 const SEEDS: usize = 6;
 /// The most seeds that are tried to find those, because with many of them a fault misses the leader.
 const SEEDS_TRIED: u64 = 30;
-/// The most edits that are taken back one by one, and the most harmless ones that are explained.
-const EDITS_MAX: (usize, usize) = (8, 2);
+/// The maximum number of edits that are reverted one at a time to find the ones that matter.
+const EDITS_REVERTED_MAX: usize = 8;
+/// The maximum number of edits whose lack of effect is explained.
+const HARMLESS_EDITS_MAX: usize = 2;
+/// With fewer comparable seeds than this, no difference is attributed to chance.
+const SEEDS_MIN: usize = SEEDS / 2;
 
 /// An edited scenario beside its original.
 pub(crate) struct Edit {
@@ -76,7 +80,7 @@ async fn luck(original: &Scenario, edited: &Scenario, comparison: &Comparison) -
             break;
         }
     }
-    if others.len() < SEEDS / 2 { Luck::default() } else { comparison.luck_among(&others) }
+    if others.len() < SEEDS_MIN { Luck::default() } else { comparison.luck_among(&others) }
 }
 
 /// Whether each fault begins with an outage. A seed with which a fault misses the leader says nothing about a run in which it
@@ -97,7 +101,7 @@ impl Edit {
     /// The edited scenario without the edits that its first finding does not need.
     async fn reduced(&self) -> Scenario {
         let (mut reduced, count) = (Scenario::clone(&self.edited), self.edits(&self.edited).len());
-        for index in (0..count).rev().filter(|_| count <= EDITS_MAX.0 && !self.comparison.is_same()) {
+        for index in (0..count).rev().filter(|_| count <= EDITS_REVERTED_MAX && !self.comparison.is_same()) {
             let edits = self.edits(&reduced);
             let Some(without) =
                 edits.get(index).filter(|_| edits.len() > 1).and_then(|edit| self.without(*edit, &reduced))
@@ -204,7 +208,7 @@ impl Edit {
         let fits = |focus: &&Focus| match account.clauses.len() {
             // The headline begins with another reply.
             1.. if matches!(focus.subject, Subject::Reply(_)) => true,
-            2 => {
+            LEAD_SENTENCES => {
                 matches!(focus.subject, Subject::Rules(..))
                     || edited.summary.is_stuck() && !original.summary.is_stuck()
             }
@@ -242,7 +246,7 @@ impl Edit {
             }
             Deviation::Fault((None, _)) => None,
         };
-        let count = if !known.is_empty() {
+        let sentences_per_edit = if !known.is_empty() {
             1
         } else if edits.len() > 1 {
             2
@@ -252,8 +256,8 @@ impl Edit {
         edits
             .iter()
             .filter_map(explain)
-            .take(EDITS_MAX.1)
-            .map(|account| account.first(count))
+            .take(HARMLESS_EDITS_MAX)
+            .map(|account| account.first(sentences_per_edit))
             .reduce(|one, other| one.and(Some(other)))
     }
 

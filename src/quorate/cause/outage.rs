@@ -17,8 +17,14 @@ const CONTINUED_FOR: Span = Span::ms(60_000);
 const CONTINUED_MAX: u32 = 32_000;
 /// The most failed rounds that are examined.
 const ROUNDS_MAX: usize = 12;
-/// The most faults that are examined, and the most that are named.
-const FAULTS_MAX: (usize, usize) = (16, 3);
+/// The maximum number of faults that are examined.
+const FAULTS_EXAMINED_MAX: usize = 16;
+/// The maximum number of faults that an explanation names.
+const FAULTS_NAMED_MAX: usize = 3;
+/// A run with more events is not extended, because repeating it would use up too much of the event budget.
+const CONTINUABLE_EVENTS_MAX: u32 = CONTINUED_MAX / 8;
+/// The amount of simulation between two checks of the event budget.
+const CONTINUED_SLICE: u32 = CONTINUED_MAX / 16;
 
 impl<'a> Run<'a> {
     /// Explains a period of an outage.
@@ -69,7 +75,7 @@ impl<'a> Run<'a> {
                     && self.is_relevant(fault)
                     && main.shard.iter().any(|node| self.silences(fault, node))
             };
-            faults = self.cluster.faults().iter().filter(is_needed).take(FAULTS_MAX.1).collect();
+            faults = self.cluster.faults().iter().filter(is_needed).take(FAULTS_NAMED_MAX).collect();
         }
         let fits = |failure: &Account| {
             let began = failure.round.as_ref().map(Shown::began);
@@ -140,8 +146,8 @@ impl<'a> Run<'a> {
             };
             let is_for_client =
                 !matches!(trace.event(trace.event_of(index))[0].kind, Kind::Arrive | Kind::Timer);
-            let much_later =
-                self.first_at(record.at() + Span((period.until - period.from).0 / 3)).clamp(index + 1, end);
+            let third_of_outage = Span((period.until - period.from).0 / 3);
+            let much_later = self.first_at(record.at() + third_of_outage).clamp(index + 1, end);
             let same = Sieve::of(&[]).and(Kind::Because, rule.code).at(record.node);
             !is_for_client
                 && period.shard.contains(record.node)
@@ -171,7 +177,7 @@ impl<'a> Run<'a> {
         let starts =
             faults.iter().map(|fault| fault.from).filter(|at| (period.from..period.until).contains(at));
         let (at, state, cause) =
-            [period.from].into_iter().chain(starts).take(FAULTS_MAX.0).find_map(|at| {
+            [period.from].into_iter().chain(starts).take(FAULTS_EXAMINED_MAX).find_map(|at| {
                 let state = Connectivity::at(self.cluster, true, at);
                 let cause =
                     state.hindrance(shards).filter(|cause| matches!(cause, OutageCause::SlowLinks(_)))?;
@@ -193,7 +199,7 @@ impl<'a> Run<'a> {
     fn continued(&self) -> Option<Account> {
         let (end, mut longer) = (self.summary.end, self.scenario.clone());
         if !self.summary.is_stuck()
-            || self.cluster.trace().events() > CONTINUED_MAX / 8
+            || self.cluster.trace().events() > CONTINUABLE_EVENTS_MAX
             || longer.has_script()
         {
             return None;
@@ -202,7 +208,7 @@ impl<'a> Run<'a> {
         longer.faults.iter_mut().for_each(|planned| planned.enabled &= planned.fault.from <= end);
         longer.interventions.retain(|act| act.at().is_none_or(|at| at <= end));
         let mut cluster = longer.run();
-        while cluster.advance(CONTINUED_MAX / 16) == Progress::Running
+        while cluster.advance(CONTINUED_SLICE) == Progress::Running
             && cluster.trace().events() < CONTINUED_MAX
         {}
         // While another run is being computed, the scenario is not that of this one.
@@ -223,7 +229,7 @@ impl<'a> Run<'a> {
         let still_lasts = |fault: &&FaultSpec| fault.until.is_none_or(|until| until >= period.from);
         let with_faults =
             |own: Period| (own, Vec::from_iter(self.faults_at_start(&own).into_iter().filter(still_lasts)));
-        let mut found = earlier.into_iter().rev().take(FAULTS_MAX.1).map(with_faults);
+        let mut found = earlier.into_iter().rev().take(FAULTS_NAMED_MAX).map(with_faults);
         found.find(|(_, faults)| !faults.is_empty()).unwrap_or((*period, Vec::new()))
     }
 
@@ -238,7 +244,7 @@ impl<'a> Run<'a> {
         let (cause, all) = (lack(&state), self.cluster.faults().iter().enumerate());
         let lasting = all
             .filter(|(_, fault)| fault.lasts_at(period.from) && self.is_relevant(fault))
-            .take(FAULTS_MAX.0);
+            .take(FAULTS_EXAMINED_MAX);
         let mut effects =
             Vec::from_iter(lasting.map(|(index, fault)| (fault, lack(&state.clone().without(index)))));
         // Nodes that have a quorum can replace a leader or a coordinator.
@@ -260,7 +266,7 @@ impl<'a> Run<'a> {
         {
             return Vec::new();
         }
-        effects.into_iter().map(|(fault, _)| fault).take(FAULTS_MAX.1).collect()
+        effects.into_iter().map(|(fault, _)| fault).take(FAULTS_NAMED_MAX).collect()
     }
 
     /// Says who is in doubt until the end of a period.
@@ -383,8 +389,9 @@ impl Reading<'_> {
                 let has_refusal = matches!(period.cause, OutageCause::NoQuorum(_))
                     && self.messages(round).any(|one| one.part == Part::Refusal);
                 let drawbacks = [has_refusal, tally.end.is_none(), from < period.from];
-                drawbacks.into_iter().fold(0, |rank, is_so| 2 * rank + u64::from(is_so)) << 32
-                    | u64::from(votes)
+                // The key orders rounds by each drawback in turn, and then by the number of missing votes.
+                let drawback_bits = drawbacks.into_iter().fold(0, |bits, is_so| bits << 1 | u64::from(is_so));
+                drawback_bits << u32::BITS | u64::from(votes)
             })
         };
         let mut failed =

@@ -1,6 +1,6 @@
 //! Connects a changed setting, weight or threshold with a finding whose account does not show it.
 
-use super::account::Account;
+use super::account::{Account, LEAD_SENTENCES};
 use super::parting::Pair;
 use super::run::{Run, at_ms};
 use super::steps::OtherStep;
@@ -22,7 +22,7 @@ impl Run<'_> {
             return account;
         }
         if let Some(timeout) = self.needless_timeout(original, until, &account) {
-            return account.first(2).after(timeout);
+            return account.first(LEAD_SENTENCES).after(timeout);
         }
         let (count, own) = (account.clauses.len(), account.own_clauses());
         let is_told = |step: usize| {
@@ -62,18 +62,23 @@ impl Run<'_> {
             {
                 account
             }
-            Some(step @ OtherStep::Moved(..)) => account.first(2).after(self.account_of(step, original)),
-            Some(step @ OtherStep::New(_)) if count < 2 || own.is_empty() => {
+            Some(step @ OtherStep::Moved(..)) => {
+                account.first(LEAD_SENTENCES).after(self.account_of(step, original))
+            }
+            Some(step @ OtherStep::New(_)) if count < LEAD_SENTENCES || own.is_empty() => {
                 account.after(self.account_of(step, original))
             }
-            Some(step @ OtherStep::Changed(..)) if count < 2 => {
+            Some(step @ OtherStep::Changed(..)) if count < LEAD_SENTENCES => {
                 let consequence = own_rule().filter(|_| count == 0);
                 account.and(Some(self.account_of(step, original))).concluding(consequence)
             }
             Some(OtherStep::Missing(_)) if count == 0 && own_rule().is_some() => account.then(own_rule()),
             Some(OtherStep::Missing(_)) if count > 0 && self.summary.is_stuck() && !is_waiting => account,
             Some(step @ OtherStep::Missing(old))
-                if (count < 2 || count == 2 && (is_waiting || own.len() == 1) && original.is_timed(old))
+                if (count < LEAD_SENTENCES
+                    || count == LEAD_SENTENCES
+                        && (is_waiting || own.len() == 1)
+                        && original.is_timed(old))
                     && !is_decided_by(original.time(old)) =>
             {
                 account.concluding(self.account_of(step, original).clauses.pop())

@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 
 /// The value that stands for no fault, or for no flaw.
 pub(super) const NONE: &str = "none";
+/// Documents give times in milliseconds, but the simulator uses microseconds.
+const MICROS_PER_MS: u64 = 1_000;
 
 /// The kinds of field that a figure can vary. A fault is given by its index in the document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,7 +115,9 @@ fn of_flaw(path: &str, scenario: &Scenario) -> Option<Located> {
 
 fn of_delay(path: &str, scenario: &Scenario, document: &Value) -> Option<Located> {
     let middle = |(least, most): (Span, Span)| least.0.midpoint(most.0);
-    let written = |delay: &Value| (as_ms(delay).or_else(|| as_ms(&delay[0])).unwrap_or(0.0) * 1e3) as u64;
+    let written = |delay: &Value| {
+        (as_ms(delay).or_else(|| as_ms(&delay[0])).unwrap_or(0.0) * MICROS_PER_MS as f64) as u64
+    };
     let (name, own) = match (path, item(path, "latencies"), item(path, "faults")) {
         ("network.delay", ..) => (words!("Network delay"), middle(scenario.network.delay.bounds())),
         ("network.clients", ..) => (words!("Delay to clients"), middle(scenario.network.clients.bounds())),
@@ -196,7 +200,7 @@ impl Field {
     pub(super) fn unit(self, scenario: &Scenario) -> u64 {
         let is_span =
             matches!(self.setting(scenario), Some(SettingKind::Span { .. } | SettingKind::Range { .. }));
-        if is_span || self.is_moment() || self == Self::Delay { 1_000 } else { 1 }
+        if is_span || self.is_moment() || self == Self::Delay { MICROS_PER_MS } else { 1 }
     }
 
     /// Writes one of the values of its axis into a document.

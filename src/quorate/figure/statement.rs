@@ -19,6 +19,8 @@ const PLAIN: &str = Tone::Plain.class();
 const MILD: &str = Tone::Mild.class();
 const WARN: &str = Tone::Warn.class();
 const BAD: &str = Tone::Bad.class();
+/// An open request counts as blocked once it has taken this many times as long as the slowest successful one.
+const OVERDUE_FACTOR: u64 = 2;
 
 /// What a figure says about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -475,9 +477,9 @@ impl Run<'_> {
             .filter_map(|one| Some(one.succeeded()? - one.operation.called))
             .max()
             .unwrap_or_default();
-        let is_waiting = later
-            .clone()
-            .any(|one| one.ended().is_none() && summary.end - one.operation.called > Span(2 * slowest.0));
+        let is_waiting = later.clone().any(|one| {
+            one.ended().is_none() && summary.end - one.operation.called > Span(OVERDUE_FACTOR * slowest.0)
+        });
         let failed = self
             .occurred(|fact| matches!(fact, Fact::Refused(_) | Fact::TimedOut(_)))
             .filter(|_| later.clone().any(Request::is_disturbed));

@@ -14,6 +14,8 @@ use crate::sim::{Kind, Record};
 const UNANSWERED_MAX: usize = 256;
 /// The longest time between two messages of one broadcast. A real system sends them one after another.
 const BROADCAST: Span = Span::ms(1);
+/// The number of recent rounds that are remembered for all nodes together, so that later messages can join them.
+const SHARED_ROUNDS_MAX: usize = 4 * RECENT_MAX;
 
 impl Reader<'_> {
     fn tone(&self, message: Fact) -> Tone {
@@ -322,7 +324,7 @@ impl Reader<'_> {
             |round: &usize| self.is_of(*round, kind) && agree(self.out.rounds[*round].subject, subject);
         self.shared.iter().rev().copied().find(fits).unwrap_or_else(|| {
             let round = self.add_round(Some(kind), start, subject);
-            remember(&mut self.shared, round, 4 * RECENT_MAX);
+            remember(&mut self.shared, round, SHARED_ROUNDS_MAX);
             round
         })
     }

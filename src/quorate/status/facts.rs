@@ -12,6 +12,8 @@ const EVIDENCE_MAX: Span = Span::ms(1_000);
 const REQUESTS_MAX: usize = 64;
 /// The failures in a row from which requests count as failing. A single one may only have gone to the wrong node.
 const FAILURES_LEAST: usize = 2;
+/// The number 0.01 in the fixed-point format of averaging nodes.
+const HUNDREDTH: f64 = (crate::model::Mass::UNIT / 100) as f64;
 
 impl Now<'_> {
     pub(super) fn facts(&self) -> Facts {
@@ -145,7 +147,8 @@ impl Now<'_> {
         if self.layout.has_numbers {
             let levels =
                 Vec::from_iter(self.running(|_| true).iter().filter_map(|node| self.run.inspect(node).level));
-            let hundredths = |level: Option<&i64>| level.map(|level| (*level as f64 / 1e7).round() as i64);
+            let hundredths =
+                |level: Option<&i64>| level.map(|level| (*level as f64 / HUNDREDTH).round() as i64);
             let least = hundredths(levels.iter().min());
             let state = State::Averaging(least.filter(|_| least == hundredths(levels.iter().max())));
             return Some(if levels.is_empty() { State::Outage(OutageCause::NoServer) } else { state });

@@ -16,6 +16,8 @@ use std::ops::{Range, RangeInclusive};
 const COUNTDOWN: Span = Span::ms(10);
 /// The most timers that a caption lists.
 const TIMERS_MAX: usize = 7;
+/// The pages of the trace that are read before a step, to find the start of the rounds in progress.
+const LOOKBACK_PAGES: f64 = 0.5;
 
 /// What has just happened in a live run.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,7 +39,7 @@ fn records_of(run: &dyn Cluster, events: &RangeInclusive<u32>) -> Range<usize> {
 
 /// The rounds that reach into some records, without heartbeats and without anything after these records.
 fn rounds_until(run: &dyn Cluster, records: &Range<usize>) -> Rounds {
-    Rounds::of(run, window::back(run, records.start, 0.5)..records.end)
+    Rounds::of(run, window::back(run, records.start, LOOKBACK_PAGES)..records.end)
 }
 
 fn notice(run: &dyn Cluster, record: &Record) -> Notice {
