@@ -28,8 +28,6 @@ pub(super) struct State {
     pub(super) is_autoplay: bool,
     /// Whether the figure is still to play by itself.
     pub(super) awaits_reader: Cell<bool>,
-    /// The moment that the writer has asked for.
-    at: Option<Time>,
     index: Cell<usize>,
     pub(super) taps: Cell<Taps>,
     /// The statement about the run, once that is computed. Its time is the moment to show.
@@ -63,7 +61,6 @@ pub(crate) fn open(page: &Page, scenario: &Scenario, at: Option<Time>) -> Result
         view,
         is_autoplay,
         awaits_reader,
-        at,
         index: Cell::new(index),
         sequence: RefCell::default(),
         taps: Cell::new(Taps::from_address()),
@@ -153,7 +150,7 @@ impl State {
             if self.view == View::Sequence {
                 statement.at = self.prepare_sequence(host, statement.at);
             }
-            statement.at = self.at.unwrap_or(statement.at).min(end);
+            statement.at = self.figure.moment().unwrap_or(statement.at).min(end);
             let has_story = host.read(|session| !session.scenario().story.is_empty());
             host.act(Action::SetSpeed(if has_story || self.is_autoplay {
                 Speed::Auto
@@ -169,7 +166,7 @@ impl State {
     /// Prepares the Sequence view for a sentence about a time, and returns the moment at which it is complete.
     fn prepare_sequence(&self, host: &Host, about: Time) -> Time {
         let sequence = host.read(|session| {
-            let at = self.at.map(|at| at.min(session.run().computed()));
+            let at = self.figure.moment().map(|at| at.min(session.run().computed()));
             SequenceFigure::new(&self.figure, session.scenario(), session.run(), (about, at), excerpt())
         });
         let (moment, sequence) = (sequence.moment(), Rc::new(RefCell::new(sequence)));

@@ -209,6 +209,13 @@ impl Figure {
         Self { moment, ..self }
     }
 
+    /// Returns the time that was set with [`Self::with_moment`].
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn moment(&self) -> Option<Time> {
+        self.moment
+    }
+
     /// In a Quorums figure with faults, replaces the statement about the run with one about the picture.
     pub(super) fn about_picture(
         &self,
