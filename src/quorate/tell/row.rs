@@ -6,15 +6,22 @@ use crate::scenario::Scenario;
 use crate::sim::{Cluster, Intervention, Kind, Record, Sieve};
 use crate::view::{self, Caption};
 
+/// The longest time from the start of a row's playback to its first fault, as a percentage of the start time. It is
+/// relative because all times are scaled up for a cluster with slow links.
+const LEAD_IN_PERCENT_MAX: u64 = 7;
+
+/// Returns whether a scenario simulates a row of its cluster's failure table. The table itself is not consulted,
+/// because embeds do not load the code that computes it.
 pub(super) fn is_row(scenario: &Scenario) -> bool {
-    // A row's run starts just before its first loss, and lasts more than twice as long from there. Other faults take its
-    // answer away.
-    let has_losses = (1..scenario.duration.0 / 3).contains(&scenario.start.0);
+    let start = scenario.start.0;
+    let lead_in = start + 1..=start + start * LEAD_IN_PERCENT_MAX / 100;
+    let opens_on_fault = scenario.fault_specs().iter().any(|fault| lead_in.contains(&fault.from.0));
+    // Editing a row's faults clears its text.
     let is_answered = scenario.cluster.is_some() && !scenario.text.en.is_empty();
     // MySQL fails over by an operator's commands.
     let commands = [PROMOTE, FOLLOW].map(|name| scenario.spec().timer(name));
     let is_command = |hand: &Intervention| matches!(hand, Intervention::Timeout { timer, .. } if commands.contains(&Some(*timer)));
-    has_losses && is_answered && scenario.interventions.iter().all(is_command)
+    opens_on_fault && is_answered && scenario.interventions.iter().all(is_command)
 }
 
 /// The stops after the event `first`; `None` if the scenario is no such run, or no longer.
