@@ -181,3 +181,16 @@ fn a_round_is_won_exactly_when_its_asker_acts_on_a_quorum_and_each_missing_answe
         }
     });
 }
+
+#[test]
+fn a_candidate_outside_the_nearest_quorum_still_has_its_own_vote() {
+    let scenario = from_json(
+        r#"{"version": 1, "protocol": "raft", "nodes": 5, "clients": [], "duration": 100,
+        "quorums": {"elect": "S1*S2 + S1*S3*S4 + S2*S3*S5", "commit": "dual"}, "network": {"delay": 200},
+        "by_hand": [{"timeout": "S3", "timer": "Election", "at": 1}]}"#,
+    )
+    .expect("a scenario");
+    let all = Rounds::of(&*Run::of(&scenario).cluster, 0..usize::MAX);
+    let count = &all.rounds[0].tallies[0].count;
+    assert_eq!((count.votes, count.needed), (1, 3));
+}

@@ -47,7 +47,17 @@ impl Count {
         let weights = rule.votes(phase);
         let voters: NodeSet = among.iter().filter(|node| weights.weight_of(*node).0 > 0).collect();
         let total = weights.weight(voters).0;
-        Self { yes, voters, votes: votes.0, needed: needed.0, total, weights: Some(weights) }
+        // A written rule counts only the members of the nearest quorum. Until that is complete, the other votes are
+        // added to both numbers, so that every vote appears and the number of missing votes stays the same.
+        let others = if votes < needed { weights.weight(counted).0.saturating_sub(votes.0) } else { 0 };
+        Self {
+            yes,
+            voters,
+            votes: votes.0 + others,
+            needed: needed.0 + others,
+            total,
+            weights: Some(weights),
+        }
     }
 }
 
