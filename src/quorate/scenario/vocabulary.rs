@@ -1,8 +1,8 @@
 //! An author's words for clients, values and roles. They change only what is shown.
 
 use super::{Scenario, Words};
-use crate::model::{Alias, AliasScope, ClientId, Lang, NodeId, RoleWord, Text, Value, said};
-use crate::sim::ClientPlan;
+use crate::model::{Alias, AliasScope, ClientId, Lang, NodeId, Op, RoleWord, Text, TreeOp, Value, said};
+use crate::sim::{ClientPlan, Intervention};
 
 /// The first value of those that manual requests write by name. Traces show them as `manuala`, `manualb`…
 const FIRST_MANUAL: &str = "manuala";
@@ -115,6 +115,42 @@ impl Scenario {
         }
         named.extend(self.given_values());
         named
+    }
+
+    /// Numbers the named values of manual requests in order of first use, as the parser does, and forgets unused names.
+    /// After requests were removed or reordered, this makes the scenario equal to its own document again.
+    pub(crate) fn renumber_manual_values(&mut self) {
+        // The second run of a comparison shares the names, and its requests may still use them.
+        if self.beside.is_some() {
+            return;
+        }
+        let old_names = std::mem::take(&mut self.vocabulary.manual_values);
+        let (first, names) =
+            (Value::parse(FIRST_MANUAL).unwrap_or_default().0, &mut self.vocabulary.manual_values);
+        let mut renumber = |value: &mut Value| {
+            let Some(name) = value.0.checked_sub(first).and_then(|index| old_names.get(index as usize))
+            else {
+                return;
+            };
+            let index = names.iter().position(|known| known == name).unwrap_or(names.len());
+            if index == names.len() {
+                names.push(name.clone());
+            }
+            *value = Value(first + index as u32);
+        };
+        for action in &mut self.interventions {
+            let Intervention::Propose { op, .. } = action else { continue };
+            if let Op::Cas { expect, .. } = op {
+                renumber(expect);
+            }
+            if let Op::Write { value, .. }
+            | Op::Cas { value, .. }
+            | Op::Pair { value, .. }
+            | Op::Tree(TreeOp::Put(_, value)) = op
+            {
+                renumber(value);
+            }
+        }
     }
 
     /// Explains the IDs in a trace that the author cannot guess: those of named values, and of nodes if a name is an ID.
