@@ -7,7 +7,7 @@ use crate::model::{Arg, Command, Index, Literals, Log, NodeSet, Op, Outcome, Req
 use crate::scenario::{Words, words};
 use crate::script::replay::{Input, Probe, Reply, Step};
 
-fn task(op: Op) -> Words {
+fn describe_operation(op: Op) -> Words {
     Words::each(|lang| op.task(Literals::NONE, lang))
 }
 
@@ -25,13 +25,13 @@ fn replies<'a>(
     step: &'a Step,
 ) -> impl Iterator<Item = (&'a Reply, Command, &'a Step)> {
     step.replies.iter().filter_map(move |reply| {
-        let mut steps = std::iter::once(step).chain(history.earlier(step));
+        let mut steps = std::iter::once(step).chain(history.node_steps_before(step));
         steps.find_map(|it| Some((reply, request(it).filter(|it| it.request == reply.request)?, it)))
     })
 }
 
 /// The index at which a step appends its request to the log.
-fn appended(arrival: &Step) -> Option<Index> {
+fn appended_index(arrival: &Step) -> Option<Index> {
     let (op, log) = (request(arrival)?.op, &arrival.after.log);
     (arrival.before.log.last_index() + 1)
         .through(log.last_index())
@@ -44,7 +44,7 @@ fn is_committed(arrival: &Step, index: Index, step: &Step) -> bool {
 }
 
 /// The request whose reply is not linearizable.
-fn violating(history: &History<'_>) -> Option<RequestId> {
+fn violating_request(history: &History<'_>) -> Option<RequestId> {
     if let Arg::Deed(deed) = history.violation?.witness.arg("answer")? {
         Some(deed.command.request)
     } else {
@@ -54,9 +54,9 @@ fn violating(history: &History<'_>) -> Option<RequestId> {
 
 /// The nodes that have responded, in the leader's term, to a message that it sent after a read arrived.
 fn confirmations<'a>(history: &History<'a>, arrival: &'a Step, step: &'a Step) -> NodeSet {
-    history.heard(arrival, step, |it, peer| {
+    history.peers_heard_from(arrival, step, |it, peer| {
         peer.after.term == step.after.term
-            && history.question(it).map_or(peer, |(_, own)| own).index >= arrival.index
+            && history.original_request(it).map_or(peer, |(_, own)| own).index >= arrival.index
     })
 }
 
@@ -68,7 +68,7 @@ fn has_own_commit(step: &Step) -> bool {
 /// Returns whether a write was committed twice and could have caused the wrong reply. A duplicate entry alone proves
 /// nothing, because the script may skip duplicates.
 fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
-    let wrong = violating(history);
+    let wrong = violating_request(history);
     let reply = history.all().flat_map(|it| &it.replies).rfind(|it| Some(it.request) == wrong);
     let last = history.all().map(|it| &it.after).max_by_key(|it| it.commit);
     reply.is_some_and(|it| !matches!(it.outcome, Outcome::Value(value) if value != op.value()))
@@ -78,12 +78,12 @@ fn is_applied_twice(history: &History<'_>, op: Op) -> bool {
 /// Detects a reply to a request whose log entry is not committed, or a redirect of a write that is already in the
 /// log.
 pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    if history.violation.is_some() && violating(history).is_none() {
+    if history.violation.is_some() && violating_request(history).is_none() {
         return None;
     }
     replies(history, step).find_map(|(reply, Command { op, .. }, arrival)| {
-        let index = appended(arrival)?;
-        let (node, task, commit) = (step.node, task(op), step.after.commit);
+        let index = appended_index(arrival)?;
+        let (node, task, commit) = (step.node, describe_operation(op), step.after.commit);
         let finding = if matches!(reply.outcome, Outcome::Redirect(_)) {
             if is_read(op) || !is_applied_twice(history, op) {
                 return None;
@@ -127,7 +127,7 @@ pub(super) fn early_reply<'a>(history: &History<'a>, step: &'a Step) -> Option<F
 /// Detects a read that is served without a log entry and without the leadership checks of Raft, §8.
 pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (reply, _, arrival) = replies(history, step).find(|(reply, _, arrival)| {
-        let is_meant = history.violation.is_none() || violating(history) == Some(reply.request);
+        let is_meant = history.violation.is_none() || violating_request(history) == Some(reply.request);
         is_meant
             && matches!(reply.outcome, Outcome::Value(_))
             && step.after.has_log
@@ -151,7 +151,7 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
              confirmed only by {nodes}.",
             node,
             ms = ms(arrival),
-            nodes = history.tally(nodes)
+            nodes = history.describe_voters(nodes)
         );
         let rule = text!(
             "Before it serves a read, a leader needs responses from a quorum to messages that it \
@@ -159,18 +159,18 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
         );
         let old_term = || {
             let late = history
-                .earlier(step)
+                .node_steps_before(step)
                 .take_while(|it| it.after.leads)
-                .find(|it| history.question(it).is_some_and(|(_, own)| own.after.term < term))?;
-            history.invalid_response(late, late)
+                .find(|it| history.original_request(it).is_some_and(|(_, own)| own.after.term < term))?;
+            history.describe_invalid_response(late, late)
         };
         let suspect = std::iter::once(step)
-            .chain(history.earlier(step))
+            .chain(history.node_steps_before(step))
             .take_while(|it| it.after.leads)
             .filter(|it| history.sender(it).is_some_and(|peer| !nodes.contains(peer.node)))
-            .find_map(|it| misstatements::confirmation(history, it));
-        let finding =
-            Finding::new(step, fact, rule).detail(history.invalid_response(arrival, step).or_else(old_term));
+            .find_map(|it| misstatements::misleading_confirmation(history, it));
+        let finding = Finding::new(step, fact, rule)
+            .detail(history.describe_invalid_response(arrival, step).or_else(old_term));
         return Some(finding.line(reply.line).unless_misled(history, suspect));
     } else if !has_own_commit(step) && history.before(arrival).any(|it| it.after.commit > step.after.commit) {
         let fact =
@@ -188,7 +188,7 @@ pub(super) fn unsafe_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
 }
 
 /// The correct reply to an operation on a key with this value.
-fn result(op: Op, value: Option<Value>) -> Outcome {
+fn expected_outcome(op: Op, value: Option<Value>) -> Outcome {
     if is_read(op) {
         Outcome::Value(value)
     } else if matches!(op, Op::Cas { expect, .. } if Some(expect) != value) {
@@ -198,7 +198,7 @@ fn result(op: Op, value: Option<Value>) -> Outcome {
     }
 }
 
-fn described(outcome: Outcome) -> Words {
+fn describe_outcome(outcome: Outcome) -> Words {
     if let Outcome::Value(value) = outcome {
         return value.map_or_else(|| words!("no value"), |value| words!("the value “{value}”", value));
     }
@@ -211,23 +211,25 @@ fn operations(log: &Log, last: Index) -> impl Iterator<Item = Op> {
 
 /// Detects a reply that contradicts the committed log or, on a single node, the earlier requests.
 pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let wrong = violating(history)?;
+    let wrong = violating_request(history)?;
     let (reply, Command { op, .. }, arrival) = replies(history, step)
         .find(|(it, ..)| it.request == wrong && !matches!(it.outcome, Outcome::Redirect(_)))?;
-    let applied: Vec<Op> = if history.all().any(|it| appended(it).is_some()) {
-        operations(&step.after.log, appended(arrival).map_or(step.after.commit, Index::before)).collect()
+    let applied: Vec<Op> = if history.all().any(|it| appended_index(it).is_some()) {
+        operations(&step.after.log, appended_index(arrival).map_or(step.after.commit, Index::before))
+            .collect()
     } else if history.run.rule().nodes() == 1 {
         history.all().take_while(|it| it.index < arrival.index).filter_map(request).map(|it| it.op).collect()
     } else {
         return None;
     };
     let written = applied.iter().filter(|it| it.key() == op.key()).fold(None, |last: Option<Op>, it| {
-        if result(*it, last.and_then(Op::value)) == Outcome::Done { Some(*it) } else { last }
+        if expected_outcome(*it, last.and_then(Op::value)) == Outcome::Done { Some(*it) } else { last }
     });
-    let expected = Some(result(op, written.and_then(Op::value))).filter(|it| *it != reply.outcome)?;
+    let expected =
+        Some(expected_outcome(op, written.and_then(Op::value))).filter(|it| *it != reply.outcome)?;
     let (node, key) = (step.node, op.key()?);
     let write = history
-        .earlier(step)
+        .node_steps_before(step)
         .find(|it| !it.after.has_log && request(it).is_some_and(|it| Some(it.op) == written));
     if let Some((write, value)) = write.zip(written.and_then(Op::value))
         && let Some(start) = history
@@ -252,9 +254,9 @@ pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a Step) -> Option<
     let fact = words!(
         "{node} replies to the request to {task} with {actual} instead of {expected}.",
         node,
-        task = task(op),
-        actual = described(reply.outcome),
-        expected = described(expected)
+        task = describe_operation(op),
+        actual = describe_outcome(reply.outcome),
+        expected = describe_outcome(expected)
     );
     let rule = match is_read(op) {
         true => text!(
@@ -264,13 +266,16 @@ pub(super) fn wrong_result<'a>(history: &History<'a>, step: &'a Step) -> Option<
         false => text!("A compare-and-set must succeed if, and only if, its key holds the expected value."),
     };
     let last = match written {
-        Some(op) => words!("The last change to {key} was the request to {task}.", key, task = task(op)),
+        Some(op) => {
+            words!("The last change to {key} was the request to {task}.", key, task = describe_operation(op))
+        }
         None => words!("Nothing has been written to {key}.", key),
     };
     let source =
         applied.iter().rfind(|it| it.value().is_some() && Outcome::Value(it.value()) == reply.outcome);
-    let source =
-        source.map(|op| words!("The returned value comes from the request to {task}.", task = task(*op)));
+    let source = source.map(|op| {
+        words!("The returned value comes from the request to {task}.", task = describe_operation(*op))
+    });
     Some(Finding::new(step, fact, rule).detail(last).detail(source).line(reply.line))
 }
 
@@ -280,7 +285,7 @@ pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
     let fact = words!(
         "{node} appends a read to its log as entry {index}.",
         node = step.node,
-        index = appended(step)?
+        index = appended_index(step)?
     );
     Some(Finding::new(step, fact, text!("Reads must be served without new log entries.")).probe(Probe::Log))
 }
@@ -288,7 +293,7 @@ pub(super) fn logged_read<'a>(history: &History<'a>, step: &'a Step) -> Option<F
 /// Detects a request that the node could have completed but never replies to.
 pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<Finding<'a>> {
     let Command { request, op } = request(arrival)?;
-    let (node, task) = (arrival.node, task(op));
+    let (node, task) = (arrival.node, describe_operation(op));
     let is_answered = |it: &Step| it.replies.iter().any(|reply| reply.request == request);
     if arrival.after.leads
         && let Some(reply) = arrival.replies.iter().find(|it| matches!(it.outcome, Outcome::Redirect(_)))
@@ -304,13 +309,13 @@ pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<F
             .line(reply.line),
         );
     }
-    if history.onward(arrival).any(is_answered)
+    if history.node_steps_from(arrival).any(is_answered)
         || history.all().any(|it| it.index > arrival.index && is_answered(it))
     {
         return None;
     }
-    let mut leading = history.onward(arrival).take_while(|it| it.after.leads);
-    let (step, fact, rule) = if let Some(index) = appended(arrival).filter(|_| arrival.after.leads) {
+    let mut leading = history.node_steps_from(arrival).take_while(|it| it.after.leads);
+    let (step, fact, rule) = if let Some(index) = appended_index(arrival).filter(|_| arrival.after.leads) {
         (
             leading.find(|it| is_committed(arrival, index, it))?,
             words!(
@@ -356,6 +361,6 @@ pub(super) fn no_reply<'a>(history: &History<'a>, arrival: &'a Step) -> Option<F
     } else {
         return None;
     };
-    (!step.after.has_timer && !step.after.has_log || history.has_time(step))
-        .then(|| Finding::new(step, fact, rule).detail(history.trigger(step)))
+    (!step.after.has_timer && !step.after.has_log || history.has_time_to_act(step))
+        .then(|| Finding::new(step, fact, rule).detail(history.describe_input(step)))
 }

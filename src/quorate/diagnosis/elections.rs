@@ -25,7 +25,7 @@ pub(super) fn lost_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
         false => words!("{node} goes back from term {old} to term {new}.", node, old, new),
     };
     let rule = text!("The term must be stored in `node.disk` and must never decrease.");
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)))
+    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)))
 }
 
 /// Finds an earlier vote by this node for another candidate in the same term. Returns that step and that candidate.
@@ -34,7 +34,7 @@ pub(super) fn rival_vote<'a>(
     step: &'a Step,
     candidate: &Step,
 ) -> Option<(&'a Step, NodeId)> {
-    history.earlier(step).find_map(|earlier| {
+    history.node_steps_before(step).find_map(|earlier| {
         // A candidate that sends its request to itself votes only when that arrives.
         let is_own = |it: &&Step| it.index == earlier.index && it.sent_to(it.node).is_none();
         let own =
@@ -83,7 +83,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
             ms = ms(first)
         ),
     };
-    let restart = history.restart(first, step);
+    let restart = history.describe_restart(first, step);
     let cleared =
         history.between(first, step).find(|it| it.index < step.index && field_with(it, rival).is_none());
     let once = text!(
@@ -104,7 +104,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
                 false => text!("A node may clear its vote only when it moves to a newer term."),
             };
             Finding::new(cleared, erases, rule)
-                .detail(history.trigger(cleared))
+                .detail(history.describe_input(cleared))
                 .detail(words!("At {ms} ms, it votes for {peer} in the same term.", ms = ms(step), peer))
                 .probe(Probe::Field(field))
         }
@@ -115,7 +115,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
             .detail(words!("Before this step, `node.disk` was {disk}.", disk = short(&step.before.disk)))
             .line(vote.line),
     };
-    let suspect = [step, first].into_iter().find_map(|it| misstatements::identity(history, it));
+    let suspect = [step, first].into_iter().find_map(|it| misstatements::wrong_candidate_id(history, it));
     Some(finding.decisive(wins(history, candidate)).unless_misled(history, suspect))
 }
 
@@ -143,8 +143,8 @@ pub(super) fn stale_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Fi
     } else {
         return None;
     };
-    let suspect = misstatements::request(history, step, true).filter(|_| term >= own);
-    let finding = finding.detail(history.trigger(step)).line(vote.line);
+    let suspect = misstatements::wrong_last_entry(history, step, true).filter(|_| term >= own);
+    let finding = finding.detail(history.describe_input(step)).line(vote.line);
     Some(finding.decisive(wins(history, candidate)).unless_misled(history, suspect))
 }
 
@@ -174,9 +174,9 @@ pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Opt
                 text!("Only a candidate may count votes, and a newer term makes it a follower."),
             ),
         };
-        return Some(Finding::new(step, fact, rule).detail(history.trigger(step)));
+        return Some(Finding::new(step, fact, rule).detail(history.describe_input(step)));
     };
-    let voters = history.heard(campaign, step, |it, voter| {
+    let voters = history.peers_heard_from(campaign, step, |it, voter| {
         let is_rival = history.campaign(voter).is_some_and(|own| own.index == voter.index);
         !it.receives_refusal() && !is_rival && history.candidate(voter).unwrap_or(voter).after.term == term
     });
@@ -187,7 +187,7 @@ pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Opt
         "{node} becomes the leader of term {term} with votes only from {voters}.",
         node,
         term,
-        voters = history.tally(voters)
+        voters = history.describe_voters(voters)
     );
     let rule = text!(
         "A leader needs more than half of the total weight. Only votes granted in the current \
@@ -198,11 +198,13 @@ pub(super) fn unelected_leader<'a>(history: &History<'a>, step: &'a Step) -> Opt
         .map(|peer| words!("It also counts {peer}, from which it has received no vote in this term.", peer));
     Some(
         Finding::new(step, fact, rule)
-            .detail(history.invalid_response(campaign, step).or(counted))
+            .detail(history.describe_invalid_response(campaign, step).or(counted))
             .probe(Probe::Quorum)
             .unless_misled(
                 history,
-                history.between(campaign, step).find_map(|it| misstatements::sender(history, it)),
+                history
+                    .between(campaign, step)
+                    .find_map(|it| misstatements::wrong_term_or_weight(history, it)),
             ),
     )
 }

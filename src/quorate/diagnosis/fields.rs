@@ -5,7 +5,7 @@ use serde_json::Value;
 
 /// The role of an integer field in a Raft message, inferred from the field's name.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Meaning {
+pub(super) enum FieldRole {
     /// The sender's current term.
     Term,
     /// The term of a log entry.
@@ -34,24 +34,24 @@ impl Field {
         words.iter().any(|word| name.contains(word))
     }
 
-    fn meaning(&self) -> Meaning {
+    fn meaning(&self) -> FieldRole {
         let terms = ["term", "epoch", "currentTerm", "current_term"];
         if terms.iter().any(|term| self.name.eq_ignore_ascii_case(term)) {
-            return Meaning::Term;
+            return FieldRole::Term;
         }
         if self.mentions(&terms) {
             let is_of_entry = self.mentions(&["last", "log", "prev", "prefix", "after"]);
-            return if is_of_entry { Meaning::EntryTerm } else { Meaning::Unknown };
+            return if is_of_entry { FieldRole::EntryTerm } else { FieldRole::Unknown };
         }
         let meanings: [(&[&str], _); 6] = [
-            (&["conflict", "applied", "time", "total"], Meaning::Unknown),
-            (&["commit"], Meaning::Commit),
-            (&["prev", "prefix", "after"], Meaning::Previous),
-            (&["round", "seq", "probe", "read"], Meaning::Round),
-            (&["weight"], Meaning::Weight),
-            (&["last", "len", "index", "idx", "match", "position", "next", "ack"], Meaning::Index),
+            (&["conflict", "applied", "time", "total"], FieldRole::Unknown),
+            (&["commit"], FieldRole::Commit),
+            (&["prev", "prefix", "after"], FieldRole::Previous),
+            (&["round", "seq", "probe", "read"], FieldRole::Round),
+            (&["weight"], FieldRole::Weight),
+            (&["last", "len", "index", "idx", "match", "position", "next", "ack"], FieldRole::Index),
         ];
-        meanings.iter().find(|(words, _)| self.mentions(words)).map_or(Meaning::Unknown, |(_, it)| *it)
+        meanings.iter().find(|(words, _)| self.mentions(words)).map_or(FieldRole::Unknown, |(_, it)| *it)
     }
 }
 
@@ -72,7 +72,7 @@ impl Sent {
     }
 
     /// Returns the field with the given meaning, or `None` unless exactly one field matches.
-    pub(super) fn field(&self, meaning: Meaning) -> Option<Field> {
+    pub(super) fn field(&self, meaning: FieldRole) -> Option<Field> {
         let mut fields = self.fields().into_iter().filter(|field| field.meaning() == meaning);
         fields.next().filter(|_| fields.next().is_none())
     }
@@ -108,7 +108,7 @@ impl Sent {
     }
 
     /// Returns whether each of the numbers appears in a separate field of the message, regardless of the field names.
-    pub(super) fn carries(&self, numbers: &[u32]) -> bool {
+    pub(super) fn contains_numbers(&self, numbers: &[u32]) -> bool {
         let mut fields = self.fields();
         numbers.iter().all(|number| {
             let place = fields.iter().position(|field| field.value == i64::from(*number));

@@ -22,7 +22,7 @@ pub(super) struct Finding<'a> {
     /// Whether the step contributes to the violation. The same mistake may have been harmless earlier.
     pub is_decisive: bool,
     /// Whether the finding already accounts for a message that may have misled the node.
-    pub is_traced: bool,
+    pub has_suspect_message: bool,
 }
 
 impl<'a> Finding<'a> {
@@ -36,7 +36,7 @@ impl<'a> Finding<'a> {
             probe: None,
             field: None,
             is_decisive: true,
-            is_traced: false,
+            has_suspect_message: false,
         }
     }
 

@@ -26,7 +26,7 @@ pub(super) struct History<'a> {
     /// Whether the script may use zero-based log indices. This is assumed if a request contains -1, or if the logs
     /// start with a sentinel entry.
     pub may_count_from_zero: bool,
-    /// The [pattern](Self::form) of a response that grants a request, for scripts whose responses have no Boolean
+    /// The [pattern](Self::response_pattern) of a response that grants a request, for scripts whose responses have no Boolean
     /// field.
     granting: Option<Value>,
     /// The number of steps that queries may still visit.
@@ -35,7 +35,7 @@ pub(super) struct History<'a> {
 
 impl Sent {
     /// Returns whether the message grants or rejects a request, judging by a Boolean field such as `success`.
-    pub(super) fn verdict(&self) -> Option<bool> {
+    pub(super) fn is_granted(&self) -> Option<bool> {
         self.body.as_object()?.iter().find_map(|(name, value)| {
             let (value, name) = (value.as_bool()?, name.to_ascii_lowercase());
             let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
@@ -67,7 +67,7 @@ impl Step {
     }
 
     pub(super) fn receives_refusal(&self) -> bool {
-        self.message().and_then(Sent::verdict) == Some(false)
+        self.message().and_then(Sent::is_granted) == Some(false)
     }
 
     pub(super) fn sent_to(&self, node: NodeId) -> Option<&Sent> {
@@ -100,7 +100,7 @@ impl<'a> History<'a> {
             granting: None,
             may_count_from_zero: steps.first().is_some_and(|step| step.after.log.last_index().0 > 0)
                 || steps.iter().flat_map(|step| &step.sent).any(|sent| {
-                    sent.verdict().is_none() && sent.fields().iter().any(|field| field.value == -1)
+                    sent.is_granted().is_none() && sent.fields().iter().any(|field| field.value == -1)
                 }),
             run,
             violation: run.violations().first(),
@@ -109,7 +109,7 @@ impl<'a> History<'a> {
             campaigns: all().filter(|step| !step.is_lost && step.after.term > known(step)).collect(),
             wins: all().filter(|step| step.takes_lead() || step.decides()).collect(),
         };
-        Self { granting: history.granting_form(), ..history }
+        Self { granting: history.infer_grant_pattern(), ..history }
     }
 
     /// Returns whether work budget remains. Once it runs out, queries are incomplete and their results must be
@@ -134,18 +134,18 @@ impl<'a> History<'a> {
     }
 
     /// The earlier steps of the same node, the latest first.
-    pub fn earlier(&self, step: &'a Step) -> impl Iterator<Item = &'a Step> + use<'a> {
+    pub fn node_steps_before(&self, step: &'a Step) -> impl Iterator<Item = &'a Step> + use<'a> {
         self.before(step).filter(move |it| it.node == step.node)
     }
 
     /// This step and the later steps of the same node.
-    pub fn onward(&self, step: &'a Step) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+    pub fn node_steps_from(&self, step: &'a Step) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
         self.visit(&self.steps[step.index..]).filter(move |it| it.node == step.node)
     }
 
     /// The steps of a node from `first` to `last`, inclusive.
     pub fn between(&self, first: &'a Step, last: &'a Step) -> impl Iterator<Item = &'a Step> + use<'a> {
-        self.onward(first).take_while(move |it| it.index <= last.index)
+        self.node_steps_from(first).take_while(move |it| it.index <= last.index)
     }
 
     /// The last step of a node that is up at the end of the run.
@@ -154,8 +154,8 @@ impl<'a> History<'a> {
     }
 
     /// Whether the node stays up, and the run continues, long enough to act on a step.
-    pub fn has_time(&self, step: &'a Step) -> bool {
-        let mut life = self.onward(step).skip(1);
+    pub fn has_time_to_act(&self, step: &'a Step) -> bool {
+        let mut life = self.node_steps_from(step).skip(1);
         match life.find(|it| it.is_start() || ms(it) >= ms(step) + GRACE_MS) {
             Some(later) => !later.is_start(),
             None => self.last(step.node).is_some() && self.run.end().0 / 1_000 >= ms(step) + GRACE_MS,
@@ -168,13 +168,14 @@ impl<'a> History<'a> {
     }
 
     /// Returns the step that sent the received message, if the sender is another node and was a leader.
-    pub fn leader(&self, step: &Step) -> Option<&'a Step> {
+    pub fn sending_leader(&self, step: &Step) -> Option<&'a Step> {
         self.sender(step).filter(|sender| sender.after.leads && sender.node != step.node)
     }
 
-    /// Like [`Self::leader`], but ignores a leader's responses, such as a rejected vote request.
+    /// Like [`Self::sending_leader`], but ignores a leader's responses, such as a rejected vote request.
     pub fn heartbeat(&self, step: &Step) -> Option<&'a Step> {
-        self.leader(step).filter(|leader| leader.takes_lead() || self.question(step).is_none())
+        self.sending_leader(step)
+            .filter(|leader| leader.takes_lead() || self.original_request(step).is_none())
     }
 
     /// Returns the message that a step sends back to the node whose message it is handling.
@@ -183,14 +184,14 @@ impl<'a> History<'a> {
     }
 
     /// For a step that receives a response, returns the original request and the step that sent it.
-    pub fn question(&self, step: &Step) -> Option<(&'a Sent, &'a Step)> {
+    pub fn original_request(&self, step: &Step) -> Option<(&'a Sent, &'a Step)> {
         let peer = self.sender(step)?;
         peer.message().zip(self.sender(peer).filter(|own| own.node == step.node))
     }
 
     /// A step's response, with placeholders for the two nodes' names and for fields that repeat the request.
     /// Returns `None` if a field is false or null, which may be a refusal.
-    fn form(&self, step: &'a Step) -> Option<Value> {
+    fn response_pattern(&self, step: &'a Step) -> Option<Value> {
         let (request, response) = (step.message()?.body.as_object()?, self.response(step)?);
         let names = [step.node, response.to].map(|node| node.to_string());
         let fields = response.body.as_object()?.iter().map(|(name, value)| {
@@ -205,30 +206,30 @@ impl<'a> History<'a> {
 
     /// Infers what a granted vote looks like from the response that completed the first quorum. A faulty script may
     /// count rejections, so the pattern must also match the first voter that had no reason to reject.
-    fn granting_form(&self) -> Option<Value> {
+    fn infer_grant_pattern(&self) -> Option<Value> {
         let voter = self.sender(self.wins.first()?)?;
         let request = voter.message()?;
         let first = self.all().find(|step| {
             step.message().is_some_and(|it| it.has_type_of(request))
-                && self.earlier(step).flat_map(|it| &it.sent).all(|it| !it.has_type_of(request))
+                && self.node_steps_before(step).flat_map(|it| &it.sent).all(|it| !it.has_type_of(request))
         })?;
-        self.form(voter).filter(|form| self.form(first).as_ref() == Some(form))
+        self.response_pattern(voter).filter(|form| self.response_pattern(first).as_ref() == Some(form))
     }
 
     /// Returns a step's response if it is known to grant the request.
     pub fn grant(&self, step: &'a Step) -> Option<&'a Sent> {
-        let is_granting = || self.granting.is_some() && self.form(step) == self.granting;
-        self.response(step).filter(|sent| sent.verdict().unwrap_or_else(is_granting))
+        let is_granting = || self.granting.is_some() && self.response_pattern(step) == self.granting;
+        self.response(step).filter(|sent| sent.is_granted().unwrap_or_else(is_granting))
     }
 
     /// Whether a step says no to a request, or the node does not respond even on a later tick.
     pub fn refuses(&self, step: &'a Step) -> bool {
         if let Some(response) = self.response(step) {
-            return response.verdict() == Some(false);
+            return response.is_granted() == Some(false);
         }
         let Some((request, sender)) = step.message().zip(self.sender(step)) else { return false };
-        let soon = self.onward(step).take_while(|it| ms(it) <= ms(step) + GRACE_MS);
-        self.has_time(step)
+        let soon = self.node_steps_from(step).take_while(|it| ms(it) <= ms(step) + GRACE_MS);
+        self.has_time_to_act(step)
             && soon.flat_map(|it| &it.sent).all(|it| it.to != sender.node || it.has_type_of(request))
     }
 
@@ -246,7 +247,7 @@ impl<'a> History<'a> {
 
     /// Returns the node itself and the peers that it heard from between two steps. `counts` filters the messages,
     /// given the receiving and the sending step.
-    pub fn heard(
+    pub fn peers_heard_from(
         &self,
         first: &'a Step,
         last: &'a Step,
@@ -273,7 +274,7 @@ impl<'a> History<'a> {
     }
 
     /// Formats nodes with their total weight, as in “S1, S2 (weight 2 of 5)”.
-    pub fn tally(&self, nodes: NodeSet) -> Words {
+    pub fn describe_voters(&self, nodes: NodeSet) -> Words {
         let (rule, names) = (self.run.rule(), Vec::from_iter(nodes.iter().map(|node| node.to_string())));
         let names = Words::each(|lang| names.join(lang.marks().list));
         words!(
@@ -285,7 +286,7 @@ impl<'a> History<'a> {
     }
 
     /// Describes the timer or message that a step handles.
-    pub fn trigger(&self, step: &'a Step) -> Option<Words> {
+    pub fn describe_input(&self, step: &'a Step) -> Option<Words> {
         let node = step.node;
         if let Input::Timer { name, .. } = &step.input {
             return Some(words!("{node} is handling its “{name}” timer.", node, name = short(name)));
@@ -301,7 +302,7 @@ impl<'a> History<'a> {
     }
 
     /// Describes a step's response, or says that there is none.
-    pub fn outcome(&self, step: &'a Step) -> Words {
+    pub fn describe_response(&self, step: &'a Step) -> Words {
         match self.response(step) {
             Some(sent) => words!("It responds with {message}.", message = quoted(sent)),
             None => words!("It does not respond."),
@@ -310,10 +311,10 @@ impl<'a> History<'a> {
 
     /// Describes the last response between two steps that must not count towards a quorum: a response to a request
     /// from before `first`, a rejection or a duplicate.
-    pub fn invalid_response(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
+    pub fn describe_invalid_response(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
         let mut seen = NodeSet::EMPTY;
         let describe = |step: &'a Step| {
-            let ((question, asked), peer) = (self.question(step)?, self.sender(step)?.node);
+            let ((question, asked), peer) = (self.original_request(step)?, self.sender(step)?.node);
             let message = quoted(step.message()?);
             if asked.index < first.index {
                 Some(words!(
@@ -335,7 +336,7 @@ impl<'a> History<'a> {
     }
 
     /// Describes the first restart between two steps of a node, if there is one.
-    pub fn restart(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
+    pub fn describe_restart(&self, first: &'a Step, last: &'a Step) -> Option<Words> {
         let start = self.between(first, last).find(|step| step.is_start())?;
         Some(words!(
             "It restarted in between, at {ms} ms, after which `node.disk` was {disk}.",

@@ -3,7 +3,7 @@
 use super::elections::OLDER_TERM;
 use super::finding::{Finding, entry, log_ends, ms};
 use super::history::{GRACE_MS, History};
-use super::misstatements::{self, Suspect};
+use super::misstatements::{self, SuspectMessage};
 use crate::model::{Index, Log, NodeSet};
 use crate::scenario::words;
 use crate::script::replay::{Probe, Sent, Step};
@@ -13,7 +13,7 @@ use std::rc::Rc;
 const CATCH_UP_MS: u64 = 2 * GRACE_MS;
 
 /// The first index at which `other` lacks the entry of `log`.
-fn difference(log: &Log, other: &Log) -> Option<Index> {
+fn first_difference(log: &Log, other: &Log) -> Option<Index> {
     Index(1).through(log.last_index()).find(|index| log.get(*index) != other.get(*index))
 }
 
@@ -33,7 +33,7 @@ fn commit_of<'a>(history: &History<'a>, step: &Step, log: &Log, index: Index) ->
 /// at `index`.
 fn replicas<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<(&'a Step, NodeSet)> {
     let elected = *history.wins.iter().rfind(|it| it.node == step.node && it.index <= step.index)?;
-    let nodes = history.heard(elected, step, |it, peer| {
+    let nodes = history.peers_heard_from(elected, step, |it, peer| {
         peer.after.term == step.after.term
             && peer.after.log.get(index) == step.after.log.get(index)
             && !it.receives_refusal()
@@ -43,7 +43,8 @@ fn replicas<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<(
 
 /// Detects a follower that accepts entries from the leader of an earlier term (Raft, §5.1).
 pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let leader = history.leader(step).filter(|it| it.after.term < step.before.term && changes_log(step))?;
+    let leader =
+        history.sending_leader(step).filter(|it| it.after.term < step.before.term && changes_log(step))?;
     let fact = words!(
         "{node} accepts entries from {peer}, the leader of term {term}, although it is \
          already in term {own}.",
@@ -58,9 +59,9 @@ pub(super) fn stale_append<'a>(history: &History<'a>, step: &'a Step) -> Option<
 /// Detects the removal of an entry that is committed or does not conflict with the leader's log (Raft, §5.3).
 pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, log) = (step.node, &*step.before.log);
-    let index = changes_log(step).then(|| difference(log, &step.after.log))??;
+    let index = changes_log(step).then(|| first_difference(log, &step.after.log))??;
     let (removed, commit) = (log.get(index)?, commit_of(history, step, log, index));
-    let conflicts = history.leader(step).is_some_and(|leader| {
+    let conflicts = history.sending_leader(step).is_some_and(|leader| {
         leader.after.log.get(index).map_or(removed.term.0 != leader.after.term, |it| it != removed)
     });
     if conflicts && commit.is_none() {
@@ -82,27 +83,28 @@ pub(super) fn removal<'a>(history: &History<'a>, step: &'a Step) -> Option<Findi
     };
     let committed =
         commit.map(|it| words!("{peer} committed that entry at {ms} ms.", peer = it.node, ms = ms(it)));
-    let finding = finding.detail(committed).detail(history.trigger(step)).decisive(commit.is_some());
+    let finding = finding.detail(committed).detail(history.describe_input(step)).decisive(commit.is_some());
     // A follower has to replace an entry that conflicts with its leader's, so that line is not wrong.
     let finding = if conflicts { finding } else { finding.probe(Probe::Log) };
-    Some(finding.unless_misled(history, misstatements::append(history, step)))
+    Some(finding.unless_misled(history, misstatements::inconsistent_append(history, step)))
 }
 
 /// Detects a follower whose log does not match the leader's up to the entries that it has just accepted (Raft, §5.3).
 pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let leader = history.leader(step).filter(|it| it.after.term == step.after.term && it.after.has_log)?;
+    let leader =
+        history.sending_leader(step).filter(|it| it.after.term == step.after.term && it.after.has_log)?;
     let response = history.response(step);
-    if !changes_log(step) && response.and_then(Sent::verdict) != Some(true) {
+    if !changes_log(step) && response.and_then(Sent::is_granted) != Some(true) {
         return None;
     }
     let (log, source, entries) = (&*step.after.log, &*leader.after.log, step.message()?.entries());
-    let suspect = misstatements::append(history, step);
-    let is_false = suspect.as_ref().is_some_and(Suspect::is_certain);
+    let suspect = misstatements::inconsistent_append(history, step);
+    let is_false = suspect.as_ref().is_some_and(SuspectMessage::is_certain);
     let first = step
         .message()?
         .first_index(source)
-        .or_else(|| difference(log, &step.before.log).filter(|_| is_false))?;
-    let index = difference(source, log).filter(|index| *index < first + entries.len() as u32)?;
+        .or_else(|| first_difference(log, &step.before.log).filter(|_| is_false))?;
+    let index = first_difference(source, log).filter(|index| *index < first + entries.len() as u32)?;
     let (node, peer, own, theirs) = (step.node, leader.node, entry(log, index), entry(source, index));
     let fact = words!(
         "{node} accepts {peer}’s entries from index {first}, but then has {own} where {peer} \
@@ -125,7 +127,7 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
     };
     Some(
         Finding::new(step, fact, rule)
-            .detail(history.trigger(step))
+            .detail(history.describe_input(step))
             .line(response.map(|it| it.line))
             .probe(Probe::Log)
             .unless_misled(history, suspect),
@@ -133,11 +135,11 @@ pub(super) fn mismatch<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
 }
 
 /// Detects a follower that replaces a conflicting entry but keeps the entries after it (Raft, §5.3).
-pub(super) fn kept_tail<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let leader = history.leader(step).filter(|_| changes_log(step))?;
+pub(super) fn untruncated_conflict<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+    let leader = history.sending_leader(step).filter(|_| changes_log(step))?;
     let (old, new, source) = (&*step.before.log, &*step.after.log, &*leader.after.log);
-    let replaced = difference(old, new)?;
-    let kept = difference(new, source).filter(|it| *it > replaced && new.get(*it) == old.get(*it))?;
+    let replaced = first_difference(old, new)?;
+    let kept = first_difference(new, source).filter(|it| *it > replaced && new.get(*it) == old.get(*it))?;
     let fact = words!(
         "{node} replaces {old} with {peer}’s {new}, but keeps {kept} after it.",
         node = step.node,
@@ -149,9 +151,9 @@ pub(super) fn kept_tail<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
     let rule = text!("A follower must remove a conflicting entry and all entries that follow it.");
     Some(
         Finding::new(step, fact, rule)
-            .detail(history.trigger(step))
+            .detail(history.describe_input(step))
             .probe(Probe::Log)
-            .unless_misled(history, misstatements::append(history, step)),
+            .unless_misled(history, misstatements::inconsistent_append(history, step)),
     )
 }
 
@@ -168,13 +170,14 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
             node,
             entry,
             term,
-            nodes = history.tally(nodes)
+            nodes = history.describe_voters(nodes)
         );
         let rule = text!(
             "A leader may commit an entry only after more than half of the total weight has \
              acknowledged it in the current term."
         );
-        let led = history.earlier(elected).take_while(|it| !it.is_start()).find(|it| it.after.leads);
+        let led =
+            history.node_steps_before(elected).take_while(|it| !it.is_start()).find(|it| it.after.leads);
         let led = led.map(|it| {
             words!(
                 "It was also the leader of term {term}, whose acknowledgements no longer count.",
@@ -183,10 +186,12 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
         });
         let stale = history
             .between(elected, step)
-            .any(|it| history.question(it).is_some_and(|(_, own)| own.after.term < term));
-        let response =
-            history.campaign(step).filter(|_| stale).and_then(|it| history.invalid_response(it, step));
-        Finding::new(step, fact, rule).detail(response.or_else(|| history.trigger(step))).detail(led)
+            .any(|it| history.original_request(it).is_some_and(|(_, own)| own.after.term < term));
+        let response = history
+            .campaign(step)
+            .filter(|_| stale)
+            .and_then(|it| history.describe_invalid_response(it, step));
+        Finding::new(step, fact, rule).detail(response.or_else(|| history.describe_input(step))).detail(led)
     } else if (1..term).contains(&log.term(index)?.0)
         && nodes.len() < history.run.rule().nodes()
         && !history.is_quorum(NodeSet::only(node))
@@ -212,8 +217,8 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
         .filter(|it| {
             !history.is_quorum(nodes) && history.sender(it).is_some_and(|peer| !nodes.contains(peer.node))
         })
-        .filter_map(|it| misstatements::excess_match(history, it, log, index))
-        .max_by_key(Suspect::is_certain);
+        .filter_map(|it| misstatements::overstated_match_index(history, it, log, index))
+        .max_by_key(SuspectMessage::is_certain);
     let mut cells = history.violation.iter().flat_map(|it| &it.witness.cells);
     Some(
         finding
@@ -225,14 +230,14 @@ pub(super) fn early_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<
 
 /// Detects a follower that commits an entry which no node has committed before.
 pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let leader = history.leader(step).filter(|_| !step.after.leads)?;
+    let leader = history.sending_leader(step).filter(|_| !step.after.leads)?;
     let (node, peer, log, source) = (step.node, leader.node, &*step.after.log, &*leader.after.log);
     let index = (step.before.commit + 1)
         .through(step.after.commit)
         .find(|it| commit_of(history, step, log, *it).is_none())?;
     let suspect = match index > leader.after.commit {
-        true => misstatements::commit(history, step, |stated| stated >= i64::from(index.0)),
-        false => misstatements::append(history, step),
+        true => misstatements::wrong_commit_index(history, step, |stated| stated >= i64::from(index.0)),
+        false => misstatements::inconsistent_append(history, step),
     };
     let own = entry(log, index);
     let fact = match index > leader.after.commit {
@@ -256,7 +261,7 @@ pub(super) fn follower_commit<'a>(history: &History<'a>, step: &'a Step) -> Opti
         "A follower must not commit beyond the leader’s commit index, or beyond the last \
          entry that the message proves to match."
     );
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
+    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).unless_misled(history, suspect))
 }
 
 /// Detects a leader that does not commit an entry which a quorum has acknowledged.
@@ -265,12 +270,12 @@ pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option
     let is_own =
         |index: &Index| step.after.leads && log.term(*index).is_some_and(|it| it.0 == step.after.term);
     let index = (step.after.commit + 1).through(log.last_index()).find(is_own)?;
-    let mut soon = history.onward(step).take_while(|it| ms(it) < ms(step) + GRACE_MS);
-    if soon.any(|it| it.after.commit >= index || !it.after.leads) || !history.has_time(step) {
+    let mut soon = history.node_steps_from(step).take_while(|it| ms(it) < ms(step) + GRACE_MS);
+    if soon.any(|it| it.after.commit >= index || !it.after.leads) || !history.has_time_to_act(step) {
         return None;
     }
     // Only the response of the step that stored the entry is certain to acknowledge it.
-    let nodes = history.heard(history.campaign(step)?, step, |it, peer| {
+    let nodes = history.peers_heard_from(history.campaign(step)?, step, |it, peer| {
         !it.receives_refusal()
             && peer.before.log.get(index) != log.get(index)
             && peer.after.log.get(index) == log.get(index)
@@ -282,25 +287,28 @@ pub(super) fn missed_commit<'a>(history: &History<'a>, step: &'a Step) -> Option
         "{node}, the leader, does not commit {entry}, although it is stored on {nodes}.",
         node,
         entry = entry(log, index),
-        nodes = history.tally(nodes)
+        nodes = history.describe_voters(nodes)
     );
     let rule = text!(
         "A leader must track acknowledgements, and commit an entry of its term once it is \
          stored on more than half of the total weight, including its own."
     );
-    let suspect = misstatements::short_match(history, step, index);
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
+    let suspect = misstatements::understated_match_index(history, step, index);
+    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).unless_misled(history, suspect))
 }
 
 /// Detects a follower that never commits a stored entry, although its leader has committed it.
 pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let leader = history.leader(step).filter(|it| it.after.term == step.after.term)?;
+    let leader = history.sending_leader(step).filter(|it| it.after.term == step.after.term)?;
     let (node, own, index) = (step.node, step.after.commit, leader.after.commit);
     let lags = own < index
         && history.last(node)?.after.commit == own
         && step.after.log.get(index) == leader.after.log.get(index);
     if !lags
-        || history.onward(step).filter_map(|it| history.leader(it)).all(|it| ms(it) < ms(step) + GRACE_MS)
+        || history
+            .node_steps_from(step)
+            .filter_map(|it| history.sending_leader(it))
+            .all(|it| ms(it) < ms(step) + GRACE_MS)
     {
         return None;
     }
@@ -317,41 +325,43 @@ pub(super) fn lagging_commit<'a>(history: &History<'a>, step: &'a Step) -> Optio
          without entries."
     );
     // A leader may hold its commit index back until it knows that the follower has the entries.
-    let withheld = |it| misstatements::commit(history, it, |stated| stated <= i64::from(own.0));
+    let withheld = |it| misstatements::wrong_commit_index(history, it, |stated| stated <= i64::from(own.0));
     let suspect = history
-        .onward(step)
+        .node_steps_from(step)
         .rfind(|it| history.heartbeat(it).is_some())
         .and_then(withheld)
         .and_then(|_| withheld(step));
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).unless_misled(history, suspect))
+    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).unless_misled(history, suspect))
 }
 
 /// Detects a follower that keeps hearing from its leader, but never catches up or never acknowledges entries.
 pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let leader = history.leader(step).filter(|it| it.after.has_log && it.after.term == step.after.term)?;
+    let leader =
+        history.sending_leader(step).filter(|it| it.after.has_log && it.after.term == step.after.term)?;
     let (node, peer) = (step.node, leader.node);
-    let missing = difference(&leader.after.log, &step.after.log);
+    let missing = first_difference(&leader.after.log, &step.after.log);
     let is_stuck = match missing {
         Some(index) => history.last(node)?.after.log.get(index) == step.after.log.get(index),
         None => {
             changes_log(step)
-                && history
-                    .onward(step)
-                    .filter(|it| history.leader(it).is_some())
-                    .all(|it| history.response(it).is_none_or(|response| response.verdict() == Some(false)))
+                && history.node_steps_from(step).filter(|it| history.sending_leader(it).is_some()).all(|it| {
+                    history.response(it).is_none_or(|response| response.is_granted() == Some(false))
+                })
         }
     };
-    let later = || history.onward(step).skip(1).filter(|it| history.leader(it).is_some());
+    let later = || history.node_steps_from(step).skip(1).filter(|it| history.sending_leader(it).is_some());
     if !is_stuck || later().all(|it| ms(it) < ms(step) + CATCH_UP_MS) {
         return None;
     }
     let step = if missing.is_some() { later().last()? } else { step };
-    let (leader, response) = (history.leader(step)?, history.response(step));
+    let (leader, response) = (history.sending_leader(step)?, history.response(step));
     let Some(index) = missing else {
         let fact = words!("{node} stores {peer}’s entries but does not acknowledge them.", node, peer);
         let rule = text!("A follower must acknowledge the entries that it stores.");
         return Some(
-            Finding::new(step, fact, rule).detail(history.outcome(step)).line(response.map(|it| it.line)),
+            Finding::new(step, fact, rule)
+                .detail(history.describe_response(step))
+                .line(response.map(|it| it.line)),
         );
     };
     let fact = words!(
@@ -360,10 +370,11 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<F
         index,
         count = later().count() + 1
     );
-    let suspect = misstatements::append(history, step).or_else(|| {
-        let response =
-            history.earlier(leader).find(|it| history.sender(it).is_some_and(|it| it.node == node))?;
-        misstatements::excess_match(history, response, &leader.after.log, index)
+    let suspect = misstatements::inconsistent_append(history, step).or_else(|| {
+        let response = history
+            .node_steps_before(leader)
+            .find(|it| history.sender(it).is_some_and(|it| it.node == node))?;
+        misstatements::overstated_match_index(history, response, &leader.after.log, index)
     });
     let is_offered = step.message()?.entries().iter().any(|it| Some(it) == leader.after.log.get(index));
     let (rule, line) = match is_offered {
@@ -383,8 +394,8 @@ pub(super) fn lagging_log<'a>(history: &History<'a>, step: &'a Step) -> Option<F
     Some(
         Finding::new(step, fact, rule)
             .detail(log_ends(step, leader))
-            .detail(history.trigger(step))
-            .detail(history.outcome(step))
+            .detail(history.describe_input(step))
+            .detail(history.describe_response(step))
             .line(line)
             .unless_misled(history, suspect),
     )

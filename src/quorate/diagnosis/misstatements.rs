@@ -3,7 +3,7 @@
 //! The other checks compare the states of two nodes, but a node knows only what it is told. Each function here compares a
 //! message with its sender's state, and returns `None` if the message does not excuse its receiver.
 
-use super::fields::{Field, Meaning};
+use super::fields::{Field, FieldRole};
 use super::finding::{Finding, entry, log_end, ms, quoted, short};
 use super::history::History;
 use crate::model::{Index, Log, Text};
@@ -15,7 +15,7 @@ const ACKNOWLEDGEMENT: Text = text!(
 );
 
 /// A message that may have misled its receiver.
-pub(super) struct Suspect<'a> {
+pub(super) struct SuspectMessage<'a> {
     /// The step that receives the message.
     receipt: &'a Step,
     /// A description of the incorrect content and the rule that it breaks. `None` if either the sender or the
@@ -25,7 +25,7 @@ pub(super) struct Suspect<'a> {
     field: Option<String>,
 }
 
-impl<'a> Suspect<'a> {
+impl<'a> SuspectMessage<'a> {
     const fn unclear(receipt: &'a Step) -> Self {
         Self { receipt, falsehood: None, field: None }
     }
@@ -51,8 +51,13 @@ impl<'a> Suspect<'a> {
 
     /// Tests `misleads` on each log index that the field could denote. Returns `None` if none is misleading, and
     /// marks the suspicion as uncertain if only some are.
-    fn if_index(self, history: &History<'a>, field: &Field, misleads: impl Fn(i64) -> bool) -> Option<Self> {
-        let results = Vec::from_iter(readings(history, field).map(misleads));
+    fn if_index_misleads(
+        self,
+        history: &History<'a>,
+        field: &Field,
+        misleads: impl Fn(i64) -> bool,
+    ) -> Option<Self> {
+        let results = Vec::from_iter(possible_indices(history, field).map(misleads));
         results.contains(&true).then(|| self.unclear_if(results.contains(&false)))
     }
 
@@ -64,8 +69,8 @@ impl<'a> Suspect<'a> {
 impl<'a> Finding<'a> {
     /// Shifts the blame to the sender if the node acted on an incorrect message. If either side could be at fault,
     /// quotes the message and blames no source line.
-    pub fn unless_misled(self, history: &History<'a>, suspect: Option<Suspect<'a>>) -> Self {
-        let Some(Suspect { receipt, falsehood, field }) = suspect else { return self };
+    pub fn unless_misled(self, history: &History<'a>, suspect: Option<SuspectMessage<'a>>) -> Self {
+        let Some(SuspectMessage { receipt, falsehood, field }) = suspect else { return self };
         let Some((sent, sender)) = receipt.message().zip(history.sender(receipt)) else { return self };
         let Some((fact, rule)) = falsehood else {
             let (peer, message) = (sender.node, quoted(sent));
@@ -73,19 +78,23 @@ impl<'a> Finding<'a> {
                 true => words!("The mistake may also be in {peer}’s message.", peer),
                 false => words!("The mistake may also be in {peer}’s message {message}.", peer, message),
             };
-            return Self { line: None, probe: None, is_traced: true, ..self.detail(doubt) };
+            return Self { line: None, probe: None, has_suspect_message: true, ..self.detail(doubt) };
         };
-        Self { is_traced: true, field: field.map(|name| (sent, name)), ..Self::new(sender, fact, rule) }
-            .detail(words!("The message is {message}.", message = quoted(sent)))
-            .detail(words!("Then, at {ms} ms, {fact}", ms = ms(self.step), fact = self.fact))
-            .line(sent.line)
-            .decisive(self.is_decisive)
+        Self {
+            has_suspect_message: true,
+            field: field.map(|name| (sent, name)),
+            ..Self::new(sender, fact, rule)
+        }
+        .detail(words!("The message is {message}.", message = quoted(sent)))
+        .detail(words!("Then, at {ms} ms, {fact}", ms = ms(self.step), fact = self.fact))
+        .line(sent.line)
+        .decisive(self.is_decisive)
     }
 }
 
 /// Returns the one-based log indices that a field could denote. A script may count from 0, or send the next index
 /// instead of the last.
-fn readings(history: &History<'_>, field: &Field) -> impl Iterator<Item = i64> + use<> {
+fn possible_indices(history: &History<'_>, field: &Field) -> impl Iterator<Item = i64> + use<> {
     let is_exact = field.mentions(&["last", "prev", "after", "match", "commit", "position"]);
     let (later, earlier) = (field.value.saturating_add(1), field.value.saturating_sub(1));
     [Some(field.value), history.may_count_from_zero.then_some(later), (!is_exact).then_some(earlier)]
@@ -93,7 +102,7 @@ fn readings(history: &History<'_>, field: &Field) -> impl Iterator<Item = i64> +
         .flatten()
 }
 
-fn has(step: &Step, index: Index) -> Words {
+fn describe_entry_at(step: &Step, index: Index) -> Words {
     match step.after.log.get(index) {
         Some(_) => words!("its log has {entry}", entry = entry(&step.after.log, index)),
         None => words!("its log has no entry {index}", index),
@@ -106,41 +115,52 @@ fn lacks_read_field(history: &History<'_>, message: &Sent, names: &[&str]) -> bo
 }
 
 /// Detects a message that misstates its sender's term or weight.
-pub(super) fn sender<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
+pub(super) fn wrong_term_or_weight<'a>(history: &History<'a>, step: &'a Step) -> Option<SuspectMessage<'a>> {
     let (message, sender) = (step.message()?, history.sender(step)?);
     let (term, weight) = (sender.after.term, history.weight(sender.node));
-    if let Some(field) = message.field(Meaning::Weight).filter(|it| it.value != i64::from(weight))
-        && message.verdict() == Some(true)
+    if let Some(field) = message.field(FieldRole::Weight).filter(|it| it.value != i64::from(weight))
+        && message.is_granted() == Some(true)
     {
         let rule = text!("A vote must count with the voter’s own weight.");
-        return Some(Suspect::new(history, step, &field, &words!("its weight is {weight}", weight), rule));
+        return Some(SuspectMessage::new(
+            history,
+            step,
+            &field,
+            &words!("its weight is {weight}", weight),
+            rule,
+        ));
     }
     let is_request = history.candidate(step).or_else(|| history.heartbeat(step)).is_some();
-    let Some(field) = message.field(Meaning::Term) else {
-        return (is_request && term > 0 && !message.carries(&[term])).then(|| Suspect::unclear(step));
+    let Some(field) = message.field(FieldRole::Term) else {
+        return (is_request && term > 0 && !message.contains_numbers(&[term]))
+            .then(|| SuspectMessage::unclear(step));
     };
     // A response may repeat the term of its request.
     let is_own = is_request
-        || message.verdict().is_some()
+        || message.is_granted().is_some()
             && history
-                .question(step)
+                .original_request(step)
                 .is_some_and(|(it, _)| it.fields().iter().all(|it| it.value != field.value));
     (is_own && term > 0 && field.value != i64::from(term)).then(|| {
         let rule = text!("A message must carry its sender’s current term.");
-        Suspect::new(history, step, &field, &words!("it shows term {term}", term), rule)
+        SuspectMessage::new(history, step, &field, &words!("it shows term {term}", term), rule)
     })
 }
 
 /// Detects a vote request that misstates the candidate's log in a way that justifies the voter's response.
-pub(super) fn request<'a>(history: &History<'a>, step: &'a Step, is_granted: bool) -> Option<Suspect<'a>> {
+pub(super) fn wrong_last_entry<'a>(
+    history: &History<'a>,
+    step: &'a Step,
+    is_granted: bool,
+) -> Option<SuspectMessage<'a>> {
     let (message, candidate) = (step.message()?, history.candidate(step).filter(|it| it.after.has_log)?);
     let (real, own) = (candidate.after.log.last(), step.before.log.last());
-    let Some((term, index)) = message.field(Meaning::EntryTerm).zip(message.field(Meaning::Index)) else {
-        let is_true = message.carries(&[candidate.after.term, real.term.0, real.index.0]);
-        return (!is_true).then(|| Suspect::unclear(step));
+    let Some((term, index)) = message.field(FieldRole::EntryTerm).zip(message.field(FieldRole::Index)) else {
+        let is_true = message.contains_numbers(&[candidate.after.term, real.term.0, real.index.0]);
+        return (!is_true).then(|| SuspectMessage::unclear(step));
     };
     if lacks_read_field(history, message, &["lastLogTerm", "lastLogIndex", "lastTerm"]) {
-        return Some(Suspect::unclear(step));
+        return Some(SuspectMessage::unclear(step));
     }
     let stated = term.value.max(0);
     let is_term_true = stated == i64::from(real.term.0);
@@ -148,34 +168,34 @@ pub(super) fn request<'a>(history: &History<'a>, step: &'a Step, is_granted: boo
         return None;
     }
     let rule = text!("A request for a vote must give the index and the term of the candidate’s last entry.");
-    Suspect::new(history, step, if is_term_true { &index } else { &term }, &log_end(candidate), rule)
-        .if_index(history, &index, |index| {
+    SuspectMessage::new(history, step, if is_term_true { &index } else { &term }, &log_end(candidate), rule)
+        .if_index_misleads(history, &index, |index| {
             ((stated, index) >= (own.term.0.into(), own.index.0.into())) == is_granted
         })
 }
 
 /// Detects a vote request whose `candidateId` names another node, or is missing although the script reads it.
-pub(super) fn identity<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
+pub(super) fn wrong_candidate_id<'a>(history: &History<'a>, step: &'a Step) -> Option<SuspectMessage<'a>> {
     let (message, candidate) = (step.message()?, history.candidate(step)?.node.to_string());
     let is_false = |name: &&str| match message.body[name].as_str() {
         Some(stated) => stated != candidate,
         None => lacks_read_field(history, message, &[name]),
     };
-    ["candidateId", "candidate_id"].iter().any(is_false).then(|| Suspect::unclear(step))
+    ["candidateId", "candidate_id"].iter().any(is_false).then(|| SuspectMessage::unclear(step))
 }
 
 /// Detects an append request whose entries or preceding entry do not match the leader's log.
-pub(super) fn append<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
-    let (message, leader) = (step.message()?, history.leader(step).filter(|it| it.after.has_log)?);
+pub(super) fn inconsistent_append<'a>(history: &History<'a>, step: &'a Step) -> Option<SuspectMessage<'a>> {
+    let (message, leader) = (step.message()?, history.sending_leader(step).filter(|it| it.after.has_log)?);
     let (log, entries) = (&*leader.after.log, message.entries());
     let start = message.first_index(log).map(Index::before);
-    let is_stated = |index: Index| message.carries(&[index.0, log.term(index).map_or(0, |it| it.0)]);
-    let Some((previous, term)) = message.field(Meaning::Previous).zip(message.field(Meaning::EntryTerm))
+    let is_stated = |index: Index| message.contains_numbers(&[index.0, log.term(index).map_or(0, |it| it.0)]);
+    let Some((previous, term)) = message.field(FieldRole::Previous).zip(message.field(FieldRole::EntryTerm))
     else {
-        return (!entries.is_empty() && !start.is_some_and(is_stated)).then(|| Suspect::unclear(step));
+        return (!entries.is_empty() && !start.is_some_and(is_stated)).then(|| SuspectMessage::unclear(step));
     };
     if lacks_read_field(history, message, &["prevLogTerm", "prevLogIndex", "prevTerm"]) {
-        return Some(Suspect::unclear(step));
+        return Some(SuspectMessage::unclear(step));
     }
     let rule = text!(
         "A leader must send its entries unchanged, with the index and the term of the entry just before them."
@@ -188,7 +208,8 @@ pub(super) fn append<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspec
             None => sent.term.0 == 0 || own.is_some_and(|own| own.term == sent.term),
         })
     };
-    let indices = readings(history, &previous).filter_map(|index| u32::try_from(index).ok().map(Index));
+    let indices =
+        possible_indices(history, &previous).filter_map(|index| u32::try_from(index).ok().map(Index));
     let indices = Vec::from_iter(indices.filter(|index| *index <= log.last_index()).filter(precedes));
     let Some(&index) = indices.first() else {
         let truth = match start {
@@ -196,52 +217,58 @@ pub(super) fn append<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspec
             None if entries.is_empty() => log_end(leader),
             None => words!("the entries in that message differ from those after that index in its log"),
         };
-        return Some(Suspect { field: None, ..Suspect::new(history, step, &previous, &truth, rule) });
+        return Some(SuspectMessage {
+            field: None,
+            ..SuspectMessage::new(history, step, &previous, &truth, rule)
+        });
     };
     // There is no entry at index 0, so any term that the follower accepts will do.
     let is_true = |index: &Index| {
         log.term(*index).is_some_and(|it| i64::from(it.0) == term.value.max(0))
             || index.0 == 0 && step.before.log != step.after.log
     };
-    (!indices.iter().any(is_true)).then(|| Suspect::new(history, step, &term, &has(leader, index), rule))
+    (!indices.iter().any(is_true))
+        .then(|| SuspectMessage::new(history, step, &term, &describe_entry_at(leader, index), rule))
 }
 
 /// Detects a leader's message whose commit index satisfies `misleads`, and so explains the follower's behaviour.
-pub(super) fn commit<'a>(
+pub(super) fn wrong_commit_index<'a>(
     history: &History<'a>,
     step: &'a Step,
     misleads: impl Fn(i64) -> bool,
-) -> Option<Suspect<'a>> {
-    let (message, leader) = (step.message()?, history.leader(step)?);
+) -> Option<SuspectMessage<'a>> {
+    let (message, leader) = (step.message()?, history.sending_leader(step)?);
     let commit = leader.after.commit;
-    let Some(field) = message.field(Meaning::Commit) else {
-        return (!message.carries(&[leader.after.term, commit.0])).then(|| Suspect::unclear(step));
+    let Some(field) = message.field(FieldRole::Commit) else {
+        return (!message.contains_numbers(&[leader.after.term, commit.0]))
+            .then(|| SuspectMessage::unclear(step));
     };
     if lacks_read_field(history, message, &["leaderCommit"]) {
-        return Some(Suspect::unclear(step));
+        return Some(SuspectMessage::unclear(step));
     }
     let truth = words!("its commit index is {commit}", commit);
-    Suspect::new(history, step, &field, &truth, text!("A leader must send its own commit index."))
-        .if_index(history, &field, misleads)
+    SuspectMessage::new(history, step, &field, &truth, text!("A leader must send its own commit index."))
+        .if_index_misleads(history, &field, misleads)
 }
 
 /// Returns whether a step receives a response that appears, to the receiver, to belong to its current term.
 fn seems_current(history: &History<'_>, step: &Step) -> bool {
-    history.question(step).is_some_and(|(_, asked)| {
-        let stated = step.message().and_then(|it| it.field(Meaning::Term));
+    history.original_request(step).is_some_and(|(_, asked)| {
+        let stated = step.message().and_then(|it| it.field(FieldRole::Term));
         asked.after.leads
             && stated.map_or(asked.after.term.into(), |it| it.value) == i64::from(step.after.term)
     })
 }
 
 /// Detects an acknowledgement that covers the entry at `index`, although the follower does not store it.
-pub(super) fn excess_match<'a>(
+pub(super) fn overstated_match_index<'a>(
     history: &History<'a>,
     step: &'a Step,
     log: &Log,
     index: Index,
-) -> Option<Suspect<'a>> {
-    let (message, peer, (question, _)) = (step.message()?, history.sender(step)?, history.question(step)?);
+) -> Option<SuspectMessage<'a>> {
+    let (message, peer, (question, _)) =
+        (step.message()?, history.sender(step)?, history.original_request(step)?);
     if step.receives_refusal() || !seems_current(history, step) {
         return None;
     }
@@ -250,43 +277,47 @@ pub(super) fn excess_match<'a>(
         return None;
     }
     let covers = |stated: i64| stated >= i64::from(index.0);
-    let Some(field) = message.field(Meaning::Index).filter(|_| lacks) else {
+    let Some(field) = message.field(FieldRole::Index).filter(|_| lacks) else {
         let sent = question
-            .field(Meaning::Previous)
+            .field(FieldRole::Previous)
             .map(|it| it.value.saturating_add(question.entries().len() as i64));
         let may_cover = sent.is_none_or(covers)
             || message.fields().iter().any(|it| !it.mentions(&["term"]) && covers(it.value));
-        return may_cover.then(|| Suspect::unclear(step));
+        return may_cover.then(|| SuspectMessage::unclear(step));
     };
     let truth = words!("it does not have the leader’s {entry}", entry = entry(log, index));
     // The end of the follower's log is a true statement, which the leader may have misread.
     let is_end = field.mentions(&["last", "len"]) && field.value == i64::from(peer.after.log.last_index().0);
-    let suspect = Suspect::new(history, step, &field, &truth, ACKNOWLEDGEMENT)
-        .unclear_if(is_end || message.verdict().is_none())
-        .if_index(history, &field, covers)?;
-    append(history, peer).filter(Suspect::is_certain).or(Some(suspect))
+    let suspect = SuspectMessage::new(history, step, &field, &truth, ACKNOWLEDGEMENT)
+        .unclear_if(is_end || message.is_granted().is_none())
+        .if_index_misleads(history, &field, covers)?;
+    inconsistent_append(history, peer).filter(SuspectMessage::is_certain).or(Some(suspect))
 }
 
 /// Detects an acknowledgement that omits an entry which the follower has just stored.
-pub(super) fn short_match<'a>(history: &History<'a>, step: &'a Step, index: Index) -> Option<Suspect<'a>> {
-    let field = step.message()?.field(Meaning::Index).filter(|it| it.mentions(&["match", "position"]))?;
+pub(super) fn understated_match_index<'a>(
+    history: &History<'a>,
+    step: &'a Step,
+    index: Index,
+) -> Option<SuspectMessage<'a>> {
+    let field = step.message()?.field(FieldRole::Index).filter(|it| it.mentions(&["match", "position"]))?;
     let peer = history.sender(step).filter(|it| it.before.log.get(index) != it.after.log.get(index))?;
-    Suspect::new(history, step, &field, &has(peer, index), ACKNOWLEDGEMENT).if_index(
-        history,
-        &field,
-        |stated| stated < i64::from(index.0),
-    )
+    SuspectMessage::new(history, step, &field, &describe_entry_at(peer, index), ACKNOWLEDGEMENT)
+        .if_index_misleads(history, &field, |stated| stated < i64::from(index.0))
 }
 
 /// Detects a response that the leader could mistake for a confirmation of its current term or read round.
-pub(super) fn confirmation<'a>(history: &History<'a>, step: &'a Step) -> Option<Suspect<'a>> {
+pub(super) fn misleading_confirmation<'a>(
+    history: &History<'a>,
+    step: &'a Step,
+) -> Option<SuspectMessage<'a>> {
     let (message, peer, (question, asked)) =
-        (step.message()?, history.sender(step)?, history.question(step)?);
+        (step.message()?, history.sender(step)?, history.original_request(step)?);
     if !seems_current(history, step) {
         return None;
     }
-    let round = |sent: &Sent| sent.field(Meaning::Round).map(|it| it.value);
+    let round = |sent: &Sent| sent.field(FieldRole::Round).map(|it| it.value);
     let is_of_old_term = asked.after.term < step.after.term && round(message) > Some(0);
     (peer.after.term != step.after.term || is_of_old_term || round(message) > round(question))
-        .then(|| Suspect::unclear(step))
+        .then(|| SuspectMessage::unclear(step))
 }

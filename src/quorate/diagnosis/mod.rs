@@ -44,11 +44,11 @@ const SAFETY: &[Check] = &[
     logs::stale_append,
     logs::removal,
     logs::mismatch,
-    logs::kept_tail,
+    logs::untruncated_conflict,
     logs::early_commit,
     logs::follower_commit,
     proposals::second_vote,
-    proposals::false_notice,
+    proposals::wrong_decision_announced,
     proposals::missing_quorum,
     clients::early_reply,
     clients::unsafe_read,
@@ -80,7 +80,7 @@ const STABILITY: &[Check] = &[
     stalls::needless_step_down,
     stalls::no_timer,
     stalls::ignored_leader,
-    stalls::hasty_election,
+    stalls::election_without_timeout,
     stalls::needless_election,
 ];
 
@@ -199,6 +199,7 @@ fn find<'a>(history: &History<'a>, exceeded: Option<Claim>, is_complete: bool) -
         None => unsafe_step.filter(decisive).or_else(|| first_of(PROGRESS)),
     };
     let found = found.filter(|_| history.has_budget()).or(flood)?;
-    let suspect = misstatements::sender(history, found.step).filter(|_| !found.is_traced);
+    let suspect =
+        misstatements::wrong_term_or_weight(history, found.step).filter(|_| !found.has_suspect_message);
     Some(found.unless_misled(history, suspect))
 }

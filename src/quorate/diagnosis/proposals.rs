@@ -11,14 +11,14 @@ fn mentions(json: &str, value: Value) -> bool {
     json.contains(&format!(":\"{value}\""))
 }
 
-fn applies(history: &History<'_>) -> bool {
+fn is_weighted_vote(history: &History<'_>) -> bool {
     history.exercise == Some("weighted-vote")
 }
 
 /// The value that a client proposes in a step.
 fn proposal(history: &History<'_>, step: &Step) -> Option<Value> {
     if let Input::Request(command) = step.input {
-        command.op.value().filter(|_| applies(history))
+        command.op.value().filter(|_| is_weighted_vote(history))
     } else {
         None
     }
@@ -31,8 +31,8 @@ fn has_round(sent: &Sent) -> bool {
 }
 
 /// The value for which a step is asked to vote, in a design without rounds.
-fn requested(history: &History<'_>, step: &Step) -> Option<Value> {
-    let message = step.message().filter(|it| applies(history) && !has_round(it))?;
+fn requested_value(history: &History<'_>, step: &Step) -> Option<Value> {
+    let message = step.message().filter(|it| is_weighted_vote(history) && !has_round(it))?;
     let sender = history.sender(step).filter(|it| it.message().is_none())?;
     let mut own =
         history.all().filter(|it| it.node == sender.node && it.sent.iter().any(|it| it.text == message.text));
@@ -45,7 +45,7 @@ fn vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Value> {
         step.after.votes.contains(step.node)
             && step.sent.first().is_some_and(|it| !has_round(it) && mentions(&it.text, *value))
     });
-    own.or_else(|| requested(history, step).filter(|_| history.grant(step).is_some()))
+    own.or_else(|| requested_value(history, step).filter(|_| history.grant(step).is_some()))
 }
 
 fn decision(step: &Step) -> Option<Value> {
@@ -55,8 +55,9 @@ fn decision(step: &Step) -> Option<Value> {
 /// Detects a node that votes for two different values in a protocol without rounds.
 pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, value) = (step.node, vote(history, step)?);
-    let (first, other) =
-        history.earlier(step).find_map(|it| Some((it, vote(history, it).filter(|it| *it != value)?)))?;
+    let (first, other) = history
+        .node_steps_before(step)
+        .find_map(|it| Some((it, vote(history, it).filter(|it| *it != value)?)))?;
     let fact = match step.message() {
         Some(_) => words!(
             "{node} votes for “{value}”, although it voted for “{other}” at {ms} ms.",
@@ -74,7 +75,7 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
             ms = ms(first)
         ),
     };
-    let restart = history.restart(first, step).filter(|_| !mentions(&step.before.disk, other));
+    let restart = history.describe_restart(first, step).filter(|_| !mentions(&step.before.disk, other));
     let rule = if restart.is_some() {
         DURABLE_VOTE
     } else {
@@ -84,9 +85,9 @@ pub(super) fn second_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<F
 }
 
 /// Detects a node that decides one value but announces another.
-pub(super) fn false_notice<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn wrong_decision_announced<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (message, sender) =
-        (step.message()?, history.sender(step).filter(|it| applies(history) && it.decides())?);
+        (step.message()?, history.sender(step).filter(|it| is_weighted_vote(history) && it.decides())?);
     let (value, own) = (decision(step).filter(|_| step.decides())?, decision(sender)?);
     (mentions(&message.text, value) && !mentions(&message.text, own)).then(|| {
         let fact = words!(
@@ -104,23 +105,28 @@ pub(super) fn false_notice<'a>(history: &History<'a>, step: &'a Step) -> Option<
 /// For a step that receives a response, returns the step that started the current round of requests, and the nodes
 /// that have responded without rejecting it.
 fn round<'a>(history: &History<'a>, step: &'a Step) -> Option<(&'a Step, NodeSet)> {
-    let (question, _) = history.question(step)?;
-    let latest = history.earlier(step).flat_map(|it| &it.sent).find(|it| it.has_type_of(question))?;
-    let first = history.earlier(step).filter(|it| it.sent.iter().any(|it| it.text == latest.text)).last()?;
-    let is_current = |it| history.question(it).is_some_and(|(question, _)| question.text == latest.text);
-    Some((first, history.heard(first, step, |it, _| !it.receives_refusal() && is_current(it))))
+    let (question, _) = history.original_request(step)?;
+    let latest =
+        history.node_steps_before(step).flat_map(|it| &it.sent).find(|it| it.has_type_of(question))?;
+    let first = history
+        .node_steps_before(step)
+        .filter(|it| it.sent.iter().any(|it| it.text == latest.text))
+        .last()?;
+    let is_current =
+        |it| history.original_request(it).is_some_and(|(question, _)| question.text == latest.text);
+    Some((first, history.peers_heard_from(first, step, |it, _| !it.receives_refusal() && is_current(it))))
 }
 
 /// Detects a proposer that decides, or starts its next phase, without a quorum of responses to its current request.
 pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     // A new phase is recognised by its broadcast, and a response by being the only message of its step.
     let broadcasts = step.sent.len() > 1;
-    if !applies(history) || !step.decides() && !broadcasts {
+    if !is_weighted_vote(history) || !step.decides() && !broadcasts {
         return None;
     }
     let is_new = step.decides() && history.before(step).all(|it| it.after.decided != step.after.decided);
     let (first, nodes) = match step.input {
-        Input::Request(_) if history.earlier(step).all(|it| it.message().is_none()) => {
+        Input::Request(_) if history.node_steps_before(step).all(|it| it.message().is_none()) => {
             (step, NodeSet::only(step.node))
         }
         Input::Message(_) if history.sender(step)?.sent.len() == 1 => round(history, step)?,
@@ -129,13 +135,14 @@ pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Optio
     if history.is_quorum(nodes) {
         return None;
     }
-    let (node, nodes, invalid) = (step.node, history.tally(nodes), history.invalid_response(first, step));
+    let (node, nodes, invalid) =
+        (step.node, history.describe_voters(nodes), history.describe_invalid_response(first, step));
     let fact = if is_new {
         words!("{node} decides “{value}” with votes only from {nodes}.", node, value = decision(step)?, nodes)
     } else {
         // The first phase is the one that the client's request starts.
         let opening = history
-            .earlier(step)
+            .node_steps_before(step)
             .filter(|it| proposal(history, it).is_some())
             .find_map(|it| it.sent.first())?;
         let next = step.sent.first().filter(|it| step.after.decided.is_none() && !it.has_type_of(opening))?;
@@ -157,9 +164,9 @@ pub(super) fn missing_quorum<'a>(history: &History<'a>, step: &'a Step) -> Optio
 
 /// Two values were decided, each with a quorum. Reports the second response of a node that is in both quorums.
 pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> {
-    let one = *history.wins.first().filter(|_| applies(history))?;
+    let one = *history.wins.first().filter(|_| is_weighted_vote(history))?;
     let other = *history.wins.iter().find(|it| it.after.decided != one.after.decided)?;
-    let ((a, ayes), (b, byes)) = (round(history, one)?, round(history, other)?);
+    let ((a, voters_a), (b, voters_b)) = (round(history, one)?, round(history, other)?);
     let support = |node: NodeId, request: &'a Step| match request.node == node {
         true => (has_round(request.sent.first()?) || vote(history, request).is_some()).then_some(request),
         false => history.all().find(|it| {
@@ -169,7 +176,7 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
         }),
     };
     let (node, for_a, for_b) =
-        ayes.and(byes).iter().find_map(|node| Some((node, support(node, a)?, support(node, b)?)))?;
+        voters_a.and(voters_b).iter().find_map(|node| Some((node, support(node, a)?, support(node, b)?)))?;
     let mut both = [(for_a, a.sent.first()?), (for_b, b.sent.first()?)];
     both.sort_by_key(|(step, _)| step.index);
     let [(first, old), (step, new)] = both;
@@ -189,40 +196,42 @@ pub(super) fn second_decision<'a>(history: &History<'a>) -> Option<Finding<'a>> 
     let is_earlier = !numbers.is_empty() && numbers.iter().all(|(new, old)| new.value < old.value);
     Some(
         Finding::new(step, fact, rule)
-            .detail(history.restart(first, step))
+            .detail(history.describe_restart(first, step))
             .line(history.response(step).filter(|_| !has_round(new) || is_earlier).map(|it| it.line)),
     )
 }
 
 /// Detects a first proposer that receives a quorum of votes but never decides.
 pub(super) fn uncounted_votes<'a>(history: &History<'a>, first: &'a Step) -> Option<Finding<'a>> {
-    let value =
-        proposal(history, first).filter(|_| history.onward(first).all(|it| it.after.decided.is_none()))?;
+    let value = proposal(history, first)
+        .filter(|_| history.node_steps_from(first).all(|it| it.after.decided.is_none()))?;
     if history.before(first).any(|it| proposal(history, it).is_some()) {
         return None;
     }
-    history.onward(first).take_while(|it| !it.is_start()).find_map(|step| {
-        let nodes = history
-            .heard(first, step, |_, voter| vote(history, voter) == Some(value) && voter.message().is_some());
-        (history.is_quorum(nodes) && history.has_time(step)).then(|| {
+    history.node_steps_from(first).take_while(|it| !it.is_start()).find_map(|step| {
+        let nodes = history.peers_heard_from(first, step, |_, voter| {
+            vote(history, voter) == Some(value) && voter.message().is_some()
+        });
+        (history.is_quorum(nodes) && history.has_time_to_act(step)).then(|| {
             let fact = words!(
                 "{node} does not decide “{value}”, although it has the support of {nodes}.",
                 node = step.node,
                 value,
-                nodes = history.tally(nodes)
+                nodes = history.describe_voters(nodes)
             );
             let rule = text!(
                 "A proposer must count each vote by its weight, including its own, and show its \
                  decision once it has more than half of the total."
             );
-            Finding::new(step, fact, rule).detail(history.trigger(step))
+            Finding::new(step, fact, rule).detail(history.describe_input(step))
         })
     })
 }
 
 /// Detects a running node that never learns the decision.
 pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let (node, value) = (step.node, decision(step).filter(|_| step.decides() && history.has_time(step))?);
+    let (node, value) =
+        (step.node, decision(step).filter(|_| step.decides() && history.has_time_to_act(step))?);
     let mut last = NodeId::all(history.run.rule().nodes()).filter_map(|node| history.last(node));
     let peer = last.find(|it| it.after.decided.is_none())?.node;
     let rule = text!("Every node must be notified of the decision and show it.");
@@ -236,7 +245,7 @@ pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Opt
                 peer,
                 value
             );
-            Finding::new(notice, fact, rule).detail(history.trigger(notice))
+            Finding::new(notice, fact, rule).detail(history.describe_input(notice))
         }
         None => Finding::new(
             step,
@@ -253,7 +262,7 @@ pub(super) fn unknown_decision<'a>(history: &History<'a>, step: &'a Step) -> Opt
 
 /// Detects a node that withholds its vote although only one value has been proposed.
 pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
-    let (node, value, response) = (step.node, requested(history, step)?, history.response(step));
+    let (node, value, response) = (step.node, requested_value(history, step)?, history.response(step));
     let has_rival = history.before(step).filter_map(|it| proposal(history, it)).any(|it| it != value);
     if has_rival || !history.refuses(step) {
         return None;
@@ -268,10 +277,10 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<
         "A node must grant its vote unless it has voted for another value, even after a \
          restart or for a repeated request."
     );
-    let restart = history.earlier(step).find(|it| it.is_start() && it.at.0 > 0);
+    let restart = history.node_steps_before(step).find(|it| it.is_start() && it.at.0 > 0);
     Some(
         Finding::new(step, fact, rule)
-            .detail(history.outcome(step))
+            .detail(history.describe_response(step))
             .detail(restart.map(|it| words!("It restarted at {ms} ms.", ms = ms(it))))
             .detail(words!("Before this step, `node.disk` was {disk}.", disk = short(&step.before.disk)))
             .line(response.map(|it| it.line)),
@@ -286,12 +295,13 @@ pub(super) fn no_retry<'a>(history: &History<'a>, first: &'a Step) -> Option<Fin
         "A proposer must request votes, and repeat the request until a value is decided, \
          because messages can be lost."
     );
-    let Some(last) = history.onward(first).rfind(|it| !it.sent.is_empty()) else {
+    let Some(last) = history.node_steps_from(first).rfind(|it| !it.sent.is_empty()) else {
         let fact =
             words!("{node} receives the proposal “{value}” and never sends it to another node.", node, value);
         return Some(Finding::new(first, fact, rule));
     };
     let fact = words!("{node} has no decision for its proposal “{value}” and no timer running.", node, value);
     let sent = words!("It sends nothing after {ms} ms.", ms = ms(last));
-    (!step.after.has_timer).then(|| Finding::new(step, fact, rule).detail(history.trigger(step)).detail(sent))
+    (!step.after.has_timer)
+        .then(|| Finding::new(step, fact, rule).detail(history.describe_input(step)).detail(sent))
 }

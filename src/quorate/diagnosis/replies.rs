@@ -20,12 +20,12 @@ pub(crate) fn forbidden_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<
 #[must_use]
 pub fn wrong_reply(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
     exercise_of(scenario.script()?).filter(|exercise| exercise.id == "weighted-vote")?;
-    contradiction(run).or_else(|| premature(scenario, run))
+    reply_contradicting_decision(run).or_else(|| premature_acknowledgement(scenario, run))
 }
 
 /// Detects an acknowledged write that is not followed by a decision in time. Applies only if no fault or manual timer
 /// could delay the decision.
-fn premature(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
+fn premature_acknowledgement(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
     let is_timely = !scenario.timers_by_hand
         && scenario.claims.iter().any(|claim| matches!(claim.what, What::Decided { .. }))
         && run.faults().iter().all(|fault| matches!(fault.kind, FaultType::Partition { .. }));
@@ -49,7 +49,7 @@ fn premature(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
 }
 
 /// Detects an acknowledged write of a value other than the decided one, or a rejected write of the decided value.
-fn contradiction(run: &dyn Cluster) -> Option<(Words, Time)> {
+fn reply_contradicting_decision(run: &dyn Cluster) -> Option<(Words, Time)> {
     let (_, decision) = run.trace().of_kind(Kind::Decide).next()?;
     let (decided, decider) = (decision.decides()?.1.op.value()?, decision.node);
     let writes = run.history().operations();

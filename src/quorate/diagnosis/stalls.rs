@@ -3,7 +3,7 @@
 use super::elections::{NEWER_TERM, OLDER_TERM, rival_vote};
 use super::finding::{Finding, log_ends, ms, quoted, short};
 use super::history::{GRACE_MS, History};
-use super::misstatements::{self, Suspect};
+use super::misstatements::{self, SuspectMessage};
 use crate::model::{NodeId, Text};
 use crate::scenario::{Words, words};
 use crate::script::replay::{Input, Sent, Step};
@@ -29,8 +29,9 @@ fn is_after_last_win(history: &History<'_>, step: &Step) -> bool {
 /// Detects a node that does not adopt a newer term from a message (Raft, §5.1).
 pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     // A node that has a leader may ignore candidates.
-    let sender =
-        history.leader(step).or_else(|| history.candidate(step).filter(|_| history.wins.is_empty()))?;
+    let sender = history
+        .sending_leader(step)
+        .or_else(|| history.candidate(step).filter(|_| history.wins.is_empty()))?;
     let (node, own, peer, term) = (step.node, step.after.term, sender.node, sender.after.term);
     (own < term).then(|| {
         let fact = words!(
@@ -40,7 +41,7 @@ pub(super) fn ignored_term<'a>(history: &History<'a>, step: &'a Step) -> Option<
             peer,
             term
         );
-        Finding::new(step, fact, NEWER_TERM).detail(history.trigger(step))
+        Finding::new(step, fact, NEWER_TERM).detail(history.describe_input(step))
     })
 }
 
@@ -66,7 +67,7 @@ pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> O
         } else {
             text!("Only a newer term, or the leader of the current term, makes a node step down.")
         };
-        Finding::new(step, fact, rule).detail(history.trigger(step))
+        Finding::new(step, fact, rule).detail(history.describe_input(step))
     })
 }
 
@@ -74,28 +75,28 @@ pub(super) fn needless_step_down<'a>(history: &History<'a>, step: &'a Step) -> O
 pub(super) fn uncounted_votes<'a>(history: &History<'a>, campaign: &'a Step) -> Option<Finding<'a>> {
     let (node, term) =
         (campaign.node, history.campaign(campaign).filter(|it| it.index == campaign.index)?.after.term);
-    let steps = || history.onward(campaign).take_while(|it| it.after.term == term && !it.is_start());
+    let steps = || history.node_steps_from(campaign).take_while(|it| it.after.term == term && !it.is_start());
     if steps().any(|it| it.after.leads) {
         return None;
     }
-    steps().take_while(|it| history.leader(it).is_none()).find_map(|step| {
-        let voters = history.heard(campaign, step, |_, voter| {
+    steps().take_while(|it| history.sending_leader(it).is_none()).find_map(|step| {
+        let voters = history.peers_heard_from(campaign, step, |_, voter| {
             history.candidate(voter).is_some_and(|it| it.index == campaign.index)
                 && history.grant(voter).is_some()
         });
-        (history.is_quorum(voters) && history.has_time(step)).then(|| {
+        (history.is_quorum(voters) && history.has_time_to_act(step)).then(|| {
             let fact = words!(
                 "{node} does not become the leader of term {term}, although it has the support of \
                  {voters}.",
                 node,
                 term,
-                voters = history.tally(voters)
+                voters = history.describe_voters(voters)
             );
             let rule = text!(
                 "A candidate must count each vote by its weight, including its own, and become the \
                  leader once it has more than half of the total."
             );
-            Finding::new(step, fact, rule).detail(history.trigger(step))
+            Finding::new(step, fact, rule).detail(history.describe_input(step))
         })
     })
 }
@@ -128,17 +129,17 @@ pub(super) fn refused_vote<'a>(history: &History<'a>, step: &'a Step) -> Option<
         };
         let disk = || words!("After this step, `node.disk` is {disk}.", disk = short(&step.after.disk));
         Finding::new(step, fact, rule)
-            .detail(history.trigger(step))
-            .detail(history.outcome(step))
+            .detail(history.describe_input(step))
+            .detail(history.describe_response(step))
             .detail(log_ends(candidate, step).unwrap_or_else(disk))
             .line(history.response(step).map(|it| it.line))
-            .unless_misled(history, misstatements::request(history, step, false))
+            .unless_misled(history, misstatements::wrong_last_entry(history, step, false))
     })
 }
 
 /// Describes the last vote that a node refused because the candidate's log was outdated.
 fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
-    history.onward(from).rev().find_map(|step| {
+    history.node_steps_from(from).rev().find_map(|step| {
         let candidate = history
             .candidate(step)
             .filter(|it| it.after.log.last() < step.after.log.last() && history.refuses(step))?;
@@ -154,7 +155,9 @@ fn last_refusal<'a>(history: &History<'a>, from: &'a Step) -> Option<Words> {
 /// Detects a node that never has a timer running again, and so cannot start elections or send heartbeats.
 pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let node = step.node;
-    if !has_elections(history) || history.onward(step).any(|it| it.after.has_timer) || !history.has_time(step)
+    if !has_elections(history)
+        || history.node_steps_from(step).any(|it| it.after.has_timer)
+        || !history.has_time_to_act(step)
     {
         return None;
     }
@@ -170,14 +173,18 @@ pub(super) fn no_timer<'a>(history: &History<'a>, step: &'a Step) -> Option<Find
     } else {
         text!("Every follower and candidate must have an election timer running.")
     };
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(last_refusal(history, step)))
+    Some(
+        Finding::new(step, fact, rule)
+            .detail(history.describe_input(step))
+            .detail(last_refusal(history, step)),
+    )
 }
 
 /// Detects a candidate that ignores the leader of its term and then starts another election.
 pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term) = (step.node, step.after.term);
     let peer = history.heartbeat(step).filter(|it| it.after.term == term && step.after.is_candidate)?.node;
-    let next = history.onward(step).find(|it| !it.after.is_candidate || it.after.term > term)?;
+    let next = history.node_steps_from(step).find(|it| !it.after.is_candidate || it.after.term > term)?;
     // With pre-votes, the new term begins some steps after the timeout.
     let campaign = history.campaigns.iter().find(|it| it.node == node && it.before.term == term)?;
     if !matches!(next.input, Input::Timer { .. }) && campaign.index != next.index {
@@ -194,11 +201,11 @@ pub(super) fn ignored_leader<'a>(history: &History<'a>, step: &'a Step) -> Optio
          election timeout."
     );
     let result = words!("At {ms} ms, it starts another election.", ms = ms(campaign));
-    Some(Finding::new(step, fact, rule).detail(history.trigger(step)).detail(result))
+    Some(Finding::new(step, fact, rule).detail(history.describe_input(step)).detail(result))
 }
 
 /// Detects an election that is triggered by a message instead of a timeout, although the current term has a winner.
-pub(super) fn hasty_election<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
+pub(super) fn election_without_timeout<'a>(history: &History<'a>, step: &'a Step) -> Option<Finding<'a>> {
     let (node, term, sender) = (step.node, step.before.term, history.sender(step)?);
     history.campaign(step).filter(|it| it.index == step.index)?;
     let peer = history.wins.iter().find(|it| it.after.term == term)?.node;
@@ -211,7 +218,7 @@ pub(super) fn hasty_election<'a>(history: &History<'a>, step: &'a Step) -> Optio
             peer
         );
         let rule = text!("A node may start a new term only when its election timeout expires.");
-        Finding::new(step, fact, rule).detail(history.trigger(step))
+        Finding::new(step, fact, rule).detail(history.describe_input(step))
     })
 }
 
@@ -225,12 +232,13 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
     if step.before.leads {
         let fact = words!("{node} starts an election, although it is the leader of term {term}.", node, term);
         let rule = text!("A leader must stop its election timer and send heartbeats instead.");
-        return Some(Finding::new(step, fact, rule).detail(history.trigger(step)));
+        return Some(Finding::new(step, fact, rule).detail(history.describe_input(step)));
     }
     let elected = *history.wins.iter().rfind(|it| it.after.term == term && it.index < step.index)?;
     let peer = elected.node;
-    let heard =
-        history.earlier(step).find(|it| history.heartbeat(it).is_some_and(|it| it.after.term == term));
+    let heard = history
+        .node_steps_before(step)
+        .find(|it| history.heartbeat(it).is_some_and(|it| it.after.term == term));
     if let Some(heard) = heard.filter(|it| ms(step) - ms(it) < RECENT_HEARTBEAT_MS) {
         let fact = words!(
             "{node} starts an election only {ms} ms after it received {message} from its leader \
@@ -245,12 +253,13 @@ pub(super) fn needless_election<'a>(history: &History<'a>, step: &'a Step) -> Op
              be longer than the heartbeat interval."
         );
         return Some(
-            Finding::new(step, fact, rule).unless_misled(history, misstatements::sender(history, heard)),
+            Finding::new(step, fact, rule)
+                .unless_misled(history, misstatements::wrong_term_or_weight(history, heard)),
         );
     }
     let sent =
         history.between(elected, step).filter(|it| it.sent_to(node).is_some()).last().unwrap_or(elected);
-    let next = history.onward(elected).find(|it| it.index > step.index)?;
+    let next = history.node_steps_from(elected).find(|it| it.index > step.index)?;
     // A leader that has crashed, is paused or has stepped down is not to blame for its silence.
     let is_leader_active = next.before.leads && !next.is_start() && ms(next) < ms(step) + GRACE_MS;
     (is_leader_active && ms(step) - ms(sent) > GRACE_MS).then(|| {
@@ -278,12 +287,12 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
         "When its election timeout expires, a node must move to the next term, show it and \
          request votes."
     );
-    let Some(campaign) = history.campaigns.iter().rfind(|it| history.has_time(it)) else {
+    let Some(campaign) = history.campaigns.iter().rfind(|it| history.has_time_to_act(it)) else {
         let fact = words!("{node} stays in term {term} when its timer fires.", node, term);
         return history
             .campaigns
             .is_empty()
-            .then(|| Finding::new(step, fact, start).detail(history.trigger(step)));
+            .then(|| Finding::new(step, fact, start).detail(history.describe_input(step)));
     };
     if campaign.index != step.index || last.any(|it| it.after.leads) {
         return None;
@@ -298,7 +307,7 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
     let is_asked =
         |it: &&Step| it.node != node && history.candidate(it).is_some_and(|it| it.index == step.index);
     let voter =
-        history.all().filter(is_asked).min_by_key(|it| history.response(it).and_then(Sent::verdict))?;
+        history.all().filter(is_asked).min_by_key(|it| history.response(it).and_then(Sent::is_granted))?;
     let fact = words!("{node} starts an election in term {term} and does not win it.", node, term);
     Some(match history.campaign(voter) {
         Some(rival) => Finding::new(
@@ -320,7 +329,7 @@ pub(super) fn no_leader<'a>(history: &History<'a>, step: &'a Step) -> Option<Fin
             ),
         )
         .detail(words!("{peer} receives the request.", peer = voter.node))
-        .detail(history.outcome(voter))
+        .detail(history.describe_response(voter))
         .detail(log_ends(step, voter)),
     })
 }
@@ -344,9 +353,11 @@ pub(super) fn flood<'a>(history: &History<'a>) -> Option<Finding<'a>> {
         );
         let rule = text!("Messages must not trigger each other endlessly.");
         let mut exchange = std::iter::once(step).chain(history.sender(step));
-        let suspect = exchange.find_map(|it| misstatements::append(history, it).filter(Suspect::is_certain));
+        let suspect = exchange.find_map(|it| {
+            misstatements::inconsistent_append(history, it).filter(SuspectMessage::is_certain)
+        });
         Finding::new(step, fact, rule)
-            .detail(history.trigger(step))
+            .detail(history.describe_input(step))
             .line(sent.line)
             .unless_misled(history, suspect)
     })

@@ -1,7 +1,7 @@
 //! Chooses the main gain and the main cost of an edit.
 
 use super::describe::ms;
-use super::diff::{FEW_REQUESTS, aspects, is_alike, is_same_aspect};
+use super::diff::{FEW_REQUESTS, aspects, is_equivalent, is_same_aspect};
 use super::subject::{Focus, new_failures, unfinished};
 use super::traits::Topic;
 use super::{Difference, Effect, Fact};
@@ -11,7 +11,7 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 /// The topics in which a difference can be caused by random timeouts alone.
-const RACED: [Topic; 3] = [Topic::Requests, Topic::Outages, Topic::Latency];
+const TIMING_SENSITIVE_TOPICS: [Topic; 3] = [Topic::Requests, Topic::Outages, Topic::Latency];
 /// A change within the tolerance still confirms a difference if it is at most this many times smaller.
 const REPEAT_SHRINK_MAX: i64 = 3;
 /// The number of successful requests can vary by this percentage through timing alone.
@@ -56,7 +56,7 @@ impl Comparison {
     /// them.
     #[must_use]
     pub fn with_luck(original: Arc<RunSummary>, edited: Arc<RunSummary>, luck: &Luck) -> Self {
-        let mut aspects = judged_aspects(&original, &edited);
+        let mut aspects = classify_differences(&original, &edited);
         let luck = if is_race(&aspects, &original, &edited) { luck.clone() } else { Luck::default() };
         aspects
             .iter_mut()
@@ -91,7 +91,7 @@ impl Comparison {
     /// first difference do not.
     pub(crate) fn second_focus(&self) -> Option<&Focus> {
         let second = self.findings().nth(1).filter(|_| self.gain.is_some() && self.cost.is_some())?;
-        let is_of_its_own = match second.topic() {
+        let is_independent = match second.topic() {
             Topic::Overlap | Topic::Tolerance | Topic::QuorumSize | Topic::Liveness | Topic::Replies => true,
             Topic::Requests | Topic::Safety => second.effect == Effect::Better,
             Topic::Outages | Topic::Latency => {
@@ -99,7 +99,7 @@ impl Comparison {
             }
             Topic::Staleness | Topic::Result | Topic::Leaders => false,
         };
-        self.focuses.get(1).filter(|_| is_of_its_own)
+        self.focuses.get(1).filter(|_| is_independent)
     }
 
     /// Returns whether random timeouts could explain a difference, in which case other seeds should be tried.
@@ -119,7 +119,7 @@ impl Comparison {
             // The same difference may be within the tolerance of a longer outage.
             let directions = same
                 .filter(|one| {
-                    has_direction(one) || REPEAT_SHRINK_MAX * change(one).abs() >= change(own).abs()
+                    has_clear_change(one) || REPEAT_SHRINK_MAX * change(one).abs() >= change(own).abs()
                 })
                 .map(|one| change(one).signum() * change(own).signum());
             let misses = others.len() - directions.clone().filter(|direction| *direction > 0).count();
@@ -129,10 +129,10 @@ impl Comparison {
         };
         let is_luck = |topic: &Topic| {
             let mut differences =
-                self.aspects.iter().filter(|one| one.topic() == *topic && has_direction(one)).peekable();
+                self.aspects.iter().filter(|one| one.topic() == *topic && has_clear_change(one)).peekable();
             differences.peek().is_some() && !differences.any(repeats)
         };
-        Luck(RACED.into_iter().filter(is_luck).collect())
+        Luck(TIMING_SENSITIVE_TOPICS.into_iter().filter(is_luck).collect())
     }
 
     /// Returns whether the headline's main difference is attributed to chance.
@@ -151,7 +151,7 @@ impl Comparison {
             let is_same = |theirs: &&Difference| {
                 is_same_aspect(&own.edited, &theirs.edited)
                     && if own.effect == Effect::Neither {
-                        is_alike(&own.edited, &theirs.edited)
+                        is_equivalent(&own.edited, &theirs.edited)
                     } else {
                         own.effect == theirs.effect
                     }
@@ -207,8 +207,8 @@ impl Comparison {
 }
 
 /// Returns whether a measurement has clearly risen or fallen. Only such differences can be tested with other seeds.
-fn has_direction(one: &Difference) -> bool {
-    one.original.cost() != one.edited.cost() && !is_alike(&one.original, &one.edited)
+fn has_clear_change(one: &Difference) -> bool {
+    one.original.cost() != one.edited.cost() && !is_equivalent(&one.original, &one.edited)
 }
 
 /// Returns whether the runs may differ only through random timing: their outages have the same causes, or a different
@@ -220,8 +220,9 @@ fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -
     };
     let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
     // A run with few requests is usually scripted by its author, so a request that fails in it is not a matter of luck.
-    let raced = if edited.requests.len() > FEW_REQUESTS { &RACED[..] } else { &[Topic::Outages] };
-    let differs = |one: &Difference| raced.contains(&one.topic()) && has_direction(one);
+    let raced =
+        if edited.requests.len() > FEW_REQUESTS { &TIMING_SENSITIVE_TOPICS[..] } else { &[Topic::Outages] };
+    let differs = |one: &Difference| raced.contains(&one.topic()) && has_clear_change(one);
     aspects.iter().any(differs)
         && !(original.ends_in_outage() || edited.ends_in_outage())
         && (causes(original) == causes(edited) || first_leader(original) != first_leader(edited))
@@ -275,7 +276,7 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
 
 /// Pairs the facts of both runs and sorts them by topic. An improvement that is a side effect of a failure is marked
 /// as neutral.
-fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
+fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut all = aspects(original, edited);
     all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, Fact::FirstTry(_)));
     all.sort_by_cached_key(|aspect| aspect.topic() as u64);
@@ -290,7 +291,7 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
     let wrong_replies =
         |run: &RunSummary| run.requests.iter().filter(|one| one.is_lost || one.is_stale).count();
     for aspect in &mut all {
-        let is_void = match aspect.topic() {
+        let is_side_effect = match aspect.topic() {
             Topic::Requests => {
                 aspect.effect = requests;
                 let is_lost_now = |old: &&Request| edited.counterpart(old).is_some_and(|one| one.is_lost);
@@ -316,7 +317,7 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
         // A slow request that used to fail is no cost either.
         let is_slow_success =
             aspect.topic() == Topic::Latency && failures(edited).permanent < failures(original).permanent;
-        if is_void && aspect.effect == Effect::Better || is_slow_success {
+        if is_side_effect && aspect.effect == Effect::Better || is_slow_success {
             aspect.effect = Effect::Neither;
         }
     }
@@ -336,8 +337,9 @@ fn main_cost<'a>(
     let is_only_retries =
         first.topic() == Topic::Requests && failures(edited).permanent <= failures(original).permanent;
     let is_much_longer = edited.downtime().0 > original.downtime().0 * MUCH_LONGER_PERCENT / 100;
-    let says_more = |cost: &&Difference| cost.topic() == Topic::Outages && is_only_retries && is_much_longer;
-    costs.find(says_more).or(Some(first))
+    let is_more_informative =
+        |cost: &&Difference| cost.topic() == Topic::Outages && is_only_retries && is_much_longer;
+    costs.find(is_more_informative).or(Some(first))
 }
 
 /// Selects the improvement or neutral change that the headline reports. The more serious `cost` is, the more
@@ -353,10 +355,10 @@ fn main_gain<'a>(
         Some(topic) if topic <= Topic::Outages && topic != Topic::Result => Topic::Latency,
         Some(_) | None => Topic::Leaders,
     };
-    let is_news = |aspect: &&Difference| {
+    let is_reportable = |aspect: &&Difference| {
         let is_neutral = matches!(aspect.topic(), Topic::Result | Topic::Replies | Topic::Leaders)
             || matches!(aspect.edited, Fact::ByzantineWeightTolerated(_));
-        let is_other = is_neutral && !is_alike(&aspect.original, &aspect.edited);
+        let is_other = is_neutral && !is_equivalent(&aspect.original, &aspect.edited);
         aspect.effect == Effect::Better || is_other && !cost.is_some_and(|cost| cost.edited.is_alarming())
     };
     let mut others = aspects.iter().filter(|aspect| {
@@ -373,13 +375,13 @@ fn main_gain<'a>(
             matches!(aspect.topic(), Topic::Requests | Topic::Tolerance | Topic::QuorumSize) && before != now
         }
     };
-    let mut news = others.clone().filter(is_news);
+    let mut news = others.clone().filter(is_reportable);
     let Some(first) = news.next() else { return others.find(differs_slightly).filter(|_| cost.is_none()) };
     // A reply says more than an event inside the protocol, and the latency around a fault varies by chance.
-    let says_more = |other: &&Difference| match (&first.edited, &other.edited) {
+    let is_more_informative = |other: &&Difference| match (&first.edited, &other.edited) {
         (Fact::Point(..), Fact::Read(_)) => true,
         (Fact::Latency(_), Fact::Leaders(_)) => faults_differ,
         _ => false,
     };
-    news.find(says_more).or(Some(first))
+    news.find(is_more_informative).or(Some(first))
 }

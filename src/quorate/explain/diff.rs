@@ -46,7 +46,7 @@ impl Difference {
 #[must_use]
 pub fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut differences = aspects(original, edited);
-    differences.retain(|aspect| !is_alike(&aspect.original, &aspect.edited));
+    differences.retain(|aspect| !is_equivalent(&aspect.original, &aspect.edited));
     // A client that gets its replies a little sooner has time for one more request.
     if original.requests.len() != edited.requests.len() {
         differences.retain(|one| match (&one.original, &one.edited) {
@@ -73,7 +73,9 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
         let (original, original_at) =
             originals.iter().find(|(original, _)| is_same_aspect(original, &edited))?;
         let effect = match edited.cost().zip(original.cost()) {
-            _ if is_near(original, &edited) || is_alike(original, &edited) => Effect::Neither,
+            _ if is_within_tolerance(original, &edited) || is_equivalent(original, &edited) => {
+                Effect::Neither
+            }
             Some((now, before)) if now < before => Effect::Better,
             Some((now, before)) if now > before => Effect::Worse,
             _ => Effect::Neither,
@@ -81,13 +83,13 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
         Some(Difference { original: original.clone(), edited, effect, at: at.or(*original_at) })
     };
     let mut aspects: Vec<Difference> = all(edited, edited_rules).filter_map(compare).collect();
-    aspects.extend(other_reply(original, edited));
+    aspects.extend(first_differing_reply(original, edited));
     aspects.sort_by_cached_key(|aspect| aspect.edited.traits().rank as u64);
     aspects
 }
 
 /// Finds the first request that gets different replies in the two runs.
-fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference> {
+fn first_differing_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference> {
     if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW_REQUESTS {
         return None;
     }
@@ -122,21 +124,22 @@ pub(super) fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
 
 /// Returns whether two measurements are equal within their tolerance. Even a very short outage differs from having
 /// none.
-fn is_near(one: &Fact, other: &Fact) -> bool {
+fn is_within_tolerance(one: &Fact, other: &Fact) -> bool {
     let Tolerance { absolute, percent } = one.traits().tolerance;
-    let is_near =
+    let is_within_tolerance =
         |(a, b): (i64, i64)| a.abs_diff(b) <= absolute.0.max(a.min(b).unsigned_abs() * percent / 100);
     (*one == Fact::Outage(None)) == (*other == Fact::Outage(None))
-        && one.cost().zip(other.cost()).is_some_and(is_near)
+        && one.cost().zip(other.cost()).is_some_and(is_within_tolerance)
 }
 
 /// Returns whether two facts are too similar for their difference to be reported.
-pub(super) fn is_alike(one: &Fact, other: &Fact) -> bool {
+pub(super) fn is_equivalent(one: &Fact, other: &Fact) -> bool {
     match (one, other) {
         (Fact::Outage(Some((_, cause))), Fact::Outage(Some((_, other_cause)))) => {
-            is_near(one, other) && cause.without_elections().id() == other_cause.without_elections().id()
+            is_within_tolerance(one, other)
+                && cause.without_elections().id() == other_cause.without_elections().id()
         }
-        _ if one.traits().tolerance != EXACT => is_near(one, other),
+        _ if one.traits().tolerance != EXACT => is_within_tolerance(one, other),
         // Only the first few nodes are listed.
         (Fact::Leaders(a), Fact::Leaders(b))
         | (Fact::Result(Some(RunResult::Holders(a))), Fact::Result(Some(RunResult::Holders(b)))) => {

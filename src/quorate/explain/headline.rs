@@ -4,7 +4,7 @@ use super::comparison::{failures, first_tries, successes};
 use super::describe::{
     LISTED_MAX, impairment, leadership, listed_with_and, mean, ms, read_value, request, sentence, sequence,
 };
-use super::diff::is_alike;
+use super::diff::is_equivalent;
 use super::subject::{new_failures, unfinished};
 use super::traits::Topic;
 use super::{Comparison, Difference, Effect, Fact, Period, Subject};
@@ -19,29 +19,29 @@ impl Comparison {
     /// also names the nodes that can continue.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        let Some(sides) = self.edited.survivors else { return self.news(lang) };
+        let Some(sides) = self.edited.survivors else { return self.describe_changes(lang) };
         let [nodes, others] = sides.map(|nodes| match nodes.len() {
             count if count > LISTED_MAX => said!(lang, "{count} nodes", count),
             _ => listed_with_and(nodes, lang),
         });
-        self.news(lang)
+        self.describe_changes(lang)
             + lang.marks().space
             + &said!(lang, "In the end, {nodes} can continue without {others}.", nodes, others)
     }
 
     /// Joins the main improvement, the main regression and any remaining failure into one or two sentences.
-    fn news(&self, lang: Lang) -> String {
+    fn describe_changes(&self, lang: Lang) -> String {
         let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == Effect::Better);
-        let is_grave = self
+        let is_serious = self
             .cost
             .as_ref()
             .is_some_and(|cost| matches!(cost.topic(), Topic::Safety | Topic::Overlap | Topic::Staleness));
-        let is_slight = self.gain.as_ref().is_some_and(|gain| is_alike(&gain.original, &gain.edited))
+        let is_slight = self.gain.as_ref().is_some_and(|gain| is_equivalent(&gain.original, &gain.edited))
             && (first_tries(&self.original) == 0) == (first_tries(&self.edited) == 0);
         let news = match [&self.gain, &self.cost]
             .map(|aspect| aspect.as_ref().map(|aspect| self.clause(aspect, lang)))
         {
-            [Some(gain), Some(cost)] if is_gain && is_grave => {
+            [Some(gain), Some(cost)] if is_gain && is_serious => {
                 sentence(said!(lang, "{cost}, although {gain}", gain, cost), lang)
             }
             [Some(gain), Some(cost)] if is_gain => {
@@ -213,7 +213,7 @@ impl Comparison {
         let (original, edited) = (&*self.original, &*self.edited);
         let (worse, better) = (new_failures(edited, original), new_failures(original, edited));
         let writes = || edited.requests.iter().filter(|one| one.is_write());
-        let is_hopeless = writes().count() > 1
+        let all_writes_fail = writes().count() > 1
             && writes().all(|one| one.succeeded().is_none())
             && worse.iter().any(|one| one.is_write());
         let open = unfinished(edited, original).filter(|_| failures(edited) < failures(original));
@@ -225,10 +225,10 @@ impl Comparison {
         };
         let [failed_before, failed] = [original, edited].map(|run| failures(run).permanent);
         match single {
-            _ if is_hopeless && writes().all(|one| one.outcome == RequestOutcome::Refused) => {
+            _ if all_writes_fail && writes().all(|one| one.outcome == RequestOutcome::Refused) => {
                 said!(lang, "every write is rejected")
             }
-            _ if is_hopeless => said!(lang, "no write succeeds"),
+            _ if all_writes_fail => said!(lang, "no write succeeds"),
             Some(one) => {
                 let text = match one.outcome {
                     RequestOutcome::Succeeded => text!("{request} now succeeds on the first try"),

@@ -82,7 +82,7 @@ impl Focus {
             | (_, Fact::StartUp(_) | Fact::Convergence(_)) => false,
             (_, Fact::Point(_, occurs)) => !occurs,
             (_, now @ Fact::Outage(_)) => now.cost() < aspect.original.cost(),
-            (Topic::Leaders, _) => successor(&edited.leaders, &original.leaders).is_none(),
+            (Topic::Leaders, _) => first_differing_tenure(&edited.leaders, &original.leaders).is_none(),
             (Topic::Safety, now) if !now.is_alarming() => true,
             _ => aspect.effect == Effect::Better,
         };
@@ -109,7 +109,8 @@ impl Focus {
             (Topic::Replies, _) => Subject::Reply(*run.requests.iter().find(|one| one.ended() == aspect.at)?),
             (_, Fact::Point(..)) => Subject::Point(aspect.at?),
             (_, Fact::Result(Some(RunResult::Holders(_)))) => {
-                successor(&run.lock_holders, &other.lock_holders).map_or(Subject::Result, Subject::Takeover)
+                first_differing_tenure(&run.lock_holders, &other.lock_holders)
+                    .map_or(Subject::Result, Subject::Takeover)
             }
             (Topic::Result, _) | (_, Fact::Convergence(_)) => Subject::Result,
             (Topic::Requests, _) => {
@@ -119,7 +120,7 @@ impl Focus {
             (_, Fact::StartUp(_)) => Subject::Takeover(*run.leaders.first()?),
             (Topic::Outages, _) => outage()?,
             (Topic::Latency, _) => Subject::Request(*run.requests.iter().max_by_key(|one| latency(one))?),
-            (Topic::Leaders, _) => Subject::Takeover(successor(&run.leaders, &other.leaders)?),
+            (Topic::Leaders, _) => Subject::Takeover(first_differing_tenure(&run.leaders, &other.leaders)?),
         };
         let at = match &subject {
             Subject::Request(Request { operation, timed_out: Some(until), .. }) => {
@@ -192,7 +193,7 @@ pub(super) fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request
 
 /// Returns the first leader or lock holder in `own` that differs from the one at the same position in `others`.
 /// Consecutive tenures of one node count as one.
-fn successor(own: &[Tenure], others: &[Tenure]) -> Option<Tenure> {
+fn first_differing_tenure(own: &[Tenure], others: &[Tenure]) -> Option<Tenure> {
     let [own, others] =
         [own, others].map(|all| Vec::from_iter(all.chunk_by(|a, b| a.node == b.node).map(|same| same[0])));
     let differs =

@@ -1,7 +1,7 @@
 //! The rows of the table that compares an edited run with its original.
 
 use super::describe::{listed, mean, ms, read_value, sequence};
-use super::diff::is_alike;
+use super::diff::is_equivalent;
 use super::{Comparison, Difference, Effect, Fact};
 use crate::model::{Lang, Undecided, said};
 use crate::verdict::{Finding, Outcome, RunResult, RunSummary};
@@ -87,7 +87,7 @@ impl Comparison {
     /// Whether a difference is worth a row. Details that nearly every edit changes have one only if the headline names them.
     fn has_row(&self, aspect: &Difference) -> bool {
         let counts = [&self.original, &self.edited].map(|run| run.outages.len());
-        let is_clear = !is_alike(&aspect.original, &aspect.edited);
+        let is_clear = !is_equivalent(&aspect.original, &aspect.edited);
         let has_several = counts.iter().any(|count| *count > 1) && !counts.contains(&0);
         let is_detail = matches!(
             aspect.edited,

@@ -93,7 +93,7 @@ const NEAR: Tolerance = Tolerance { absolute: Span::ms(5), percent: 10 };
 const START_UP: Tolerance = Tolerance { absolute: Span::ms(50), percent: 0 };
 
 /// How one kind of fact is ranked, compared and displayed.
-pub(crate) struct Traits {
+pub(crate) struct FactTraits {
     /// The position in a list of facts, such as the labels of the outcome bar. The lowest comes first.
     pub rank: Rank,
     pub topic: Topic,
@@ -108,7 +108,7 @@ pub(crate) struct Traits {
 impl Fact {
     /// Returns the rank, topic, tolerance and labels for this kind of fact.
     #[rustfmt::skip]
-    pub(crate) fn traits(&self) -> Traits {
+    pub(crate) fn traits(&self) -> FactTraits {
         use {Rank as R, Tone::{Bad, Good, Mild, Plain, Warn}, Topic as T};
         const RESULT: Option<Text> = Some(text!("Result"));
         const CRASHES: Option<Text> = Some(text!("Crashes tolerated"));
@@ -144,7 +144,7 @@ impl Fact {
             Self::Latency(_) => (R::Latency, T::Latency, Good, NEAR, Some(text!("Slowest successful request")), None),
             Self::Convergence(_) => (R::Latency, T::Latency, Good, NEAR, Some(text!("Time to converge")), None),
         };
-        Traits { rank, topic, tone, tolerance, row, label }
+        FactTraits { rank, topic, tone, tolerance, row, label }
     }
 
     /// The label of this [kind](Self::kind) of fact in a word or two, if it can be shortened.
