@@ -115,6 +115,14 @@ impl Scenario {
         }
     }
 
+    /// Checks that quorum rules that were built in code are usable, and short enough to be saved.
+    pub(crate) fn check_quorums(&self) -> Result<(), Refusal> {
+        let Some(Quorums::Rules(rules)) = &self.quorums else { return Ok(()) };
+        let is_too_long = rules.iter().any(|(_, rule)| rule.to_string().len() > RULE_MAX);
+        let expected = if is_too_long { Some(words!("simpler")) } else { self.no_quorums() };
+        expected.map_or(Ok(()), |expected| Err(refuse(&Place::named("quorums", &Value::Null), expected)))
+    }
+
     /// The reason that the quorums cannot decide in this run, worded to follow "should be" and 应为; `None` if they
     /// can.
     #[must_use]

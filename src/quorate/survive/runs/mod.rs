@@ -7,6 +7,7 @@ mod comparison;
 mod faults;
 mod figures;
 mod layout;
+mod limits;
 mod models;
 mod names;
 #[cfg(test)]
@@ -17,7 +18,6 @@ pub use figures::figures;
 
 use crate::catalogue::PROTOCOLS;
 use crate::model::{NODES_MAX, SettingGroup, SettingValue, Span, SpanRange, Time};
-use crate::scenario;
 use crate::scenario::{DURATION_LEAST, Scenario, Words, words};
 use crate::sim::Progress;
 use crate::survive::model::analysis::{Analysis, Assessment};
@@ -67,8 +67,7 @@ impl Cluster {
         run.fit_topology();
         run.order_sites_by_nodes();
         run.seed = models::seed_without_rivals(&run);
-        // The reader enforces the limits of a scenario, so that a link to this run can be opened.
-        let run = scenario::from_json(&scenario::to_json(&run))
+        limits::check(&run)
             .map_err(|refusal| words!("The simulation could not be created. {why}", why = reason(refusal)))?;
         models::contradiction(self, &cast, &run, steps).map_or(Ok(run), Err)
     }
@@ -158,6 +157,7 @@ impl Cluster {
             if doubts == 0 { verdict } else { words!("{verdict}, if the assumptions hold", verdict) };
         let loss = (data.loses == Answer::Yes).then(|| words!("Acknowledged writes can be lost."));
         let why = phrases::then(why, loss.unwrap_or_default());
+        // The narrator recognises the run of a row by these opening words (`tell::row`).
         Some(match steps.iter().all(|step| step.clean) {
             true => words!("After a clean shutdown of {lost}: {verdict}. {why}", lost, verdict, why),
             false => words!("Without {lost}: {verdict}. {why}", lost, verdict, why),

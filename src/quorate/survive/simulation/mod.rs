@@ -8,7 +8,7 @@ pub(super) use cast::{Cast, MergedController};
 
 use crate::catalogue;
 use crate::model::{Rule, Span};
-use crate::quorum::{Stake, small_weights};
+use crate::quorum::{Expr, Stake, small_weights};
 use crate::scenario::{Refusal, Scenario, Words, words};
 use crate::sim::Shutdown;
 use crate::survive::model::finding::Verdict;
@@ -102,6 +102,15 @@ pub(super) fn majority(stakes: &[Stake]) -> Result<Rule, Words> {
 pub(super) fn more_than((parts, whole): (u128, u128), stakes: &[Stake]) -> Result<Rule, Words> {
     let needed = Stake::new(stakes.iter().copied().sum::<Stake>().get() * parts / whole + 1);
     small_weights(stakes, &[needed]).ok_or_else(no_weights)
+}
+
+/// Returns the rule that requires a quorum in every group. Nested products are flattened, as they are in a saved run.
+pub(super) fn in_every_group(groups: Vec<Expr>) -> Expr {
+    let factors = |group: Expr| match group {
+        Expr::Choose(least, parts) if least == parts.len() => parts,
+        Expr::Choose(..) | Expr::Node(_) => vec![group],
+    };
+    Expr::all(groups.into_iter().flat_map(factors).collect())
 }
 
 pub(super) fn no_weights() -> Words {

@@ -1,6 +1,7 @@
 //! The runs against the table that they show.
 
 mod failover;
+mod saving;
 
 use super::figures::{keeps_writing, lost_writes};
 use super::*;

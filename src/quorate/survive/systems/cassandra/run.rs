@@ -5,7 +5,7 @@ use crate::model::{COPIES, Expr, Key, NodeId, SettingValue, Time};
 use crate::scenario::{Quorums, Scenario, Words, words};
 use crate::sim::ClientPlan;
 use crate::survive::model::{Cluster, Step};
-use crate::survive::simulation::{Cast, LAG, SETTLE, plain, reason};
+use crate::survive::simulation::{Cast, LAG, SETTLE, in_every_group, plain, reason};
 
 /// The version store, in which only the replicas that the consistency level counts have a vote. If
 /// `holders` are to lose a write, they are replicas too, and a second client writes through the first of them.
@@ -44,7 +44,7 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
             (own.len() > factor / 2).then(|| Expr::choose(factor / 2 + 1, own))
         };
         let each = centres.iter().map(quorum).collect::<Option<_>>();
-        let rule = Expr::all(each.ok_or_else(|| {
+        let rule = in_every_group(each.ok_or_else(|| {
             words!(
                 "This cluster cannot be simulated, because a data centre has too few nodes for its quorum."
             )

@@ -4,7 +4,7 @@ use crate::model::{Expr, NodeSet, Rule};
 use crate::quorum::Stake;
 use crate::scenario::{Quorums, Scenario, Words, each_vote};
 use crate::survive::model::{Cluster, Member, Step};
-use crate::survive::simulation::{Cast, majority, plain, ruled};
+use crate::survive::simulation::{Cast, in_every_group, majority, plain, ruled};
 
 use std::collections::BTreeSet;
 
@@ -33,7 +33,9 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, _: &[Step], _: &[usize]) -> Res
     run.weights =
         run.nodes().map(|node| rules.iter().map(|rule| rule.weights()[node.index()]).sum()).collect();
     run.thresholds = run.spec().usual(&run.weights);
-    let rule = Expr::majority(rules.iter().map(as_expr).collect());
+    let groups = rules.iter().map(as_expr).collect();
+    // A majority of two groups is both of them.
+    let rule = if rules.len() == 2 { in_every_group(groups) } else { Expr::majority(groups) };
     run.quorums =
         Some(Quorums::Rules(run.spec().phases.iter().map(|phase| (phase.id, rule.clone())).collect()));
     Ok(run)
