@@ -6,22 +6,21 @@ use crate::scenario::Scenario;
 use crate::sim::{Cluster, Intervention, Kind, Record, Sieve};
 use crate::view::{self, Caption};
 
-/// The longest time from the start of a row's playback to its first fault, as a percentage of the start time. It is
-/// relative because all times are scaled up for a cluster with slow links.
-const LEAD_IN_PERCENT_MAX: u64 = 7;
+/// The opening words of a row's answer, which is the text of its run. Stored links have no other record of being a
+/// row, so earlier wordings must stay in this list.
+const ANSWER_OPENINGS: [&str; 3] = ["Without ", "After a clean shutdown of ", "After a clean stop of "];
 
 /// Returns whether a scenario simulates a row of its cluster's failure table. The table itself is not consulted,
 /// because embeds do not load the code that computes it.
 pub(super) fn is_row(scenario: &Scenario) -> bool {
-    let start = scenario.start.0;
-    let lead_in = start + 1..=start + start * LEAD_IN_PERCENT_MAX / 100;
-    let opens_on_fault = scenario.fault_specs().iter().any(|fault| lead_in.contains(&fault.from.0));
-    // Editing a row's faults clears its text.
-    let is_answered = scenario.cluster.is_some() && !scenario.text.en.is_empty();
+    // Editing a row's faults clears its text. The run without losses has no answer, even if faults are added to it.
+    let has_answer = ANSWER_OPENINGS.iter().any(|opening| scenario.text.en.starts_with(opening));
+    // The text of a lesson is its author's.
+    let is_answered = has_answer && scenario.cluster.is_some() && scenario.story.is_empty();
     // MySQL fails over by an operator's commands.
     let commands = [PROMOTE, FOLLOW].map(|name| scenario.spec().timer(name));
     let is_command = |hand: &Intervention| matches!(hand, Intervention::Timeout { timer, .. } if commands.contains(&Some(*timer)));
-    opens_on_fault && is_answered && scenario.interventions.iter().all(is_command)
+    is_answered && scenario.interventions.iter().all(is_command)
 }
 
 /// The stops after the event `first`; `None` if the scenario is no such run, or no longer.
@@ -61,5 +60,38 @@ pub(super) fn count_crashes(caption: &mut Caption, record: &Record, run: &dyn Cl
     let count = at_once.filter(|other| other.kind == Kind::Crash).count();
     if record.kind == Kind::Crash && count > 1 {
         caption.text = said!(lang, "{count} nodes go down at the same time.", count);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Words;
+    use crate::survive::{Cluster, Loss, READY, Step};
+
+    #[test]
+    fn only_a_run_with_the_answer_of_a_row_is_a_row() {
+        for ready in READY.iter() {
+            let cluster = Cluster::from_json(ready.document).expect("a cluster");
+            let row = cluster.opening(None);
+            assert!(is_row(&row), "{}", row.text.en);
+            let mut without_losses = cluster.run(&[], None).expect("a run");
+            assert!(!is_row(&without_losses));
+            without_losses.set_faults(row.fault_specs());
+            assert!(!is_row(&without_losses));
+            assert!(!is_row(&Scenario { text: Words::default(), ..row.clone() }));
+            assert!(!is_row(&Scenario { cluster: None, ..row }));
+        }
+    }
+
+    #[test]
+    fn a_clean_shutdown_is_a_row_in_its_current_and_earlier_wording() {
+        let document = r#"{"system": "etcd", "nodes": [{"name": "a"}, {"name": "b"}, {"name": "c"}]}"#;
+        let cluster = Cluster::from_json(document).expect("a cluster");
+        let mut run =
+            cluster.run(&[Step { clean: true, ..Step::lose(vec![Loss::Node(0)]) }], None).expect("a run");
+        assert!(is_row(&run));
+        run.text.en = run.text.en.replace("shutdown", "stop");
+        assert!(is_row(&run));
     }
 }
