@@ -154,7 +154,7 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
                             <th scope="col">{ words::STALE_READ.get(lang) }</th>
                             <th scope="col">{ words::STALE_VERSIONS.get(lang) }</th>
                             <th scope="col">{ words::STALE_BEHIND.get(lang) }</th>
-                            <th scope="col">{ words::OP_CALLED.get(lang) }</th>
+                            <th scope="col">{ words::OP_ANSWER.get(lang) }</th>
                         </tr>
                     </thead>
                     <tbody>{ for old.iter().map(|(at, read, name)| html! {
