@@ -298,7 +298,7 @@ export interface Outage {
   /** The cause that lasts longest. Later releases may add others. */
   cause: "no-server-running" | "no-quorum" | "no-leader" | "electing" | "competing-proposers" | "blocked-on-coordinator"
     | "waiting-for-replica" | "too-few-in-sync-replicas" | "controller-unreachable" | "clients-cut-off"
-    | "shard-unreachable" | "slow-links" | "message-loss" | "other" | (string & {});
+    | "shard-unreachable" | "slow-links" | "message-loss" | "disk-stalled" | "other" | (string & {});
 }
 
 /** Gives the link that opens a scenario in the page. */

@@ -131,7 +131,7 @@ fn what_is_not_there_is_refused_in_a_sentence() {
     for (args, sentence) in [
         (
             &["raft/leader-crash", "--flaw", "x"][..],
-            "quorate: --flaw must be one of counts-old-term, votes-without-log, forgets-vote, truncates-always, single-step, early-change, local-reads, forgets-promise, lease-drifts, not x.\n",
+            "quorate: --flaw must be one of counts-old-term, votes-without-log, forgets-vote, truncates-always, single-step, early-change, local-reads, forgets-promise, lease-drifts, acks-before-durable, not x.\n",
         ),
         (
             &["vote/in-doubt", "--property", "x"],

@@ -5,6 +5,7 @@ mod anchors;
 mod answers;
 mod badge;
 mod causes;
+mod disk_stalls;
 mod checkpoints;
 mod claims;
 mod documents;

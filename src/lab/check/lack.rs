@@ -87,7 +87,10 @@ pub(super) fn groups(nodes: usize, group_of: &dyn Fn(NodeId) -> NodeSet) -> Vec<
 
 /// Whether a witness says that nodes are down or cut off.
 pub(super) fn names_a_fault(witness: &Witness) -> bool {
-    witness.args.iter().any(|(name, _)| ["circle", "asked", "torn", "leader", "down", "side"].contains(name))
+    witness
+        .args
+        .iter()
+        .any(|(name, _)| ["circle", "asked", "torn", "leader", "down", "side", "stalled"].contains(name))
 }
 
 /// Whether two connected nodes reach different sets of nodes, because links are cut in one direction or
@@ -207,6 +210,9 @@ impl Ground {
         } else if let Some(torn) = self.torn.filter(|_| is_torn(nodes)) {
             args.push(("torn", Arg::Word(torn)));
             text!("{what} a quorum is reachable, but some links are down. {torn}")
+        } else if !nodes.stalled_disks().is_empty() {
+            args.push(("stalled", Arg::Nodes(nodes.stalled_disks())));
+            text!("{what} disk writes are stalled on {stalled}.")
         } else if let Some(since) = since.filter(|since| *since < now) {
             args.extend([
                 ("epoch", Arg::Word(self.epoch.name)),

@@ -10,9 +10,10 @@ pub(super) fn is_up(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
 
 /// Whether a node and those that it can exchange messages with at a time are a quorum of every phase.
 pub(super) fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
-    let (rule, circle) = (run.rule_last(node), Reach::new(run.plan(), &Weather::at(run, at)).peers(node));
+    let faults = Weather::at(run, at);
+    let (rule, circle) = (run.rule_last(node), Reach::new(run.plan(), &faults).peers(node));
     !circle.is_empty()
-        && (0..rule.phases()).all(|phase| rule.is_quorum(phase, circle))
+        && (0..rule.phases()).all(|phase| rule.is_quorum(phase, circle.minus(faults.stalled_disks())))
         && may_be_primary(run, circle)
 }
 

@@ -37,6 +37,8 @@ pub enum OutageCause {
     SlowLinks(Span),
     /// Writes time out on links that lose this share of their messages, in parts per million.
     LossyLinks(u32),
+/// Writes wait for the stalled disks of these nodes.
+DiskStalled(NodeSet),
     /// None of these is known to apply.
     Other,
 }
@@ -64,7 +66,7 @@ impl OutageCause {
             Self::ClientsCutOff(_) => "clients-cut-off",
             Self::ShardsApart => "shard-unreachable",
             Self::SlowLinks(_) => "slow-links",
-            Self::LossyLinks(_) => "message-loss",
+            Self::LossyLinks(_) => "message-loss", Self::DiskStalled(_) => "disk-stalled",
             Self::Other => "other",
         }
     }

@@ -68,6 +68,8 @@ pub(super) struct Core {
     pub(super) queue: Queue<Event>,
     pub(super) network: Network,
     pub(super) weather: Weather,
+    /// The nodes with a write that would have finished by now if their disk were not stalled.
+    pub(super) overdue_writes: NodeSet,
     pub(super) hosts: Vec<Host<Event>>,
     pub(super) clients: Vec<Client>,
     /// The number of messages sent between clients and nodes so far.
@@ -108,6 +110,7 @@ impl Core {
             queue: Queue::new(),
             network: Network::new(spec, &plan),
             weather: Weather::new(nodes),
+            overdue_writes: NodeSet::EMPTY,
             hosts: (0..nodes).map(|node| Host::new(clock(node), spec.timers.len())).collect(),
             clients,
             client_messages: 0,
@@ -258,7 +261,9 @@ impl Core {
         match *event {
             Event::Timer { node, code } => self.timer_fires(node, code),
             Event::Retry { client } => self.is_overdue(client),
-            Event::Written { node, life } => self.hosts[node.index()].lives == life,
+            Event::Written { node, life } => {
+                self.hosts[node.index()].lives == life && !self.defer_if_stalled(node)
+            }
             Event::Arrive { .. }
             | Event::Vanish { .. }
             | Event::Fault { .. }
@@ -281,6 +286,15 @@ impl Core {
         let visitor = self.clients.len() - 1;
         let pending = self.clients[visitor].ask(Op::Reweigh { to: which }, node, self.now);
         self.ask(visitor as u16, pending, recorder);
+    }
+
+    /// Defers the completion of a write until the node's disk recovers. Returns false if the disk is not stalled.
+    fn defer_if_stalled(&mut self, node: NodeId) -> bool {
+        let is_stalled = self.weather.stalled_disks().contains(node);
+        if is_stalled {
+            self.overdue_writes.insert(node);
+        }
+        is_stalled
     }
 
     pub(super) fn begin_write(&mut self, node: NodeId) {

@@ -53,6 +53,23 @@ impl FaultSpec {
     pub fn lasts_at(&self, at: Time) -> bool {
         self.from <= at && self.until.is_none_or(|until| at < until)
     }
+
+    /// Returns whether this fault stalls the disk of `node` at time `at`.
+    #[must_use]
+    pub fn stalls_disk(&self, node: NodeId, at: Time) -> bool {
+        self.kind == FaultType::DiskStall { node } && self.lasts_at(at)
+    }
+}
+
+/// Turns each clean shutdown during a disk stall into an ordinary crash, because the node cannot finish its writes.
+pub(super) fn abort_stalled_shutdowns(faults: &mut [FaultSpec]) {
+    for index in 0..faults.len() {
+        if let FaultType::Crash { node, shutdown: Shutdown::Clean, .. } = faults[index].kind
+            && faults.iter().any(|other| other.stalls_disk(node, faults[index].from))
+        {
+            faults[index].kind.simplify();
+        }
+    }
 }
 
 /// How a node goes down in a crash.
@@ -86,6 +103,11 @@ pub enum FaultType {
     /// A node's failover agent, such as Patroni, is suspended while its database keeps running.
     AgentPause {
         /// The node on which the agent runs.
+        node: NodeId,
+    },
+    /// A node's disk completes no writes. The node keeps running, but messages that depend on a write wait for it.
+    DiskStall {
+        /// The node whose disk stalls.
         node: NodeId,
     },
     /// The cluster splits into groups that cannot reach each other. Nodes that are in none of
@@ -137,6 +159,7 @@ impl FaultType {
         match self {
             Self::Crash { .. } => "crash",
             Self::Pause { .. } | Self::AgentPause { .. } => "pause",
+            Self::DiskStall { .. } => "disk_stall",
             Self::Partition { .. } => "partition",
             Self::Cut { .. } => "cut",
             Self::Slow { .. } => "slow",
@@ -149,7 +172,10 @@ impl FaultType {
     #[must_use]
     pub const fn node(&self) -> Option<NodeId> {
         match self {
-            Self::Crash { node, .. } | Self::Pause { node } | Self::AgentPause { node } => Some(*node),
+            Self::Crash { node, .. }
+            | Self::Pause { node }
+            | Self::AgentPause { node }
+            | Self::DiskStall { node } => Some(*node),
             Self::Partition { .. }
             | Self::Cut { .. }
             | Self::Slow { .. }
@@ -162,7 +188,11 @@ impl FaultType {
     #[must_use]
     pub fn with_node(&self, target: NodeId) -> Self {
         let mut kind = self.clone();
-        if let Self::Crash { node, .. } | Self::Pause { node } | Self::AgentPause { node } = &mut kind {
+        if let Self::Crash { node, .. }
+        | Self::Pause { node }
+        | Self::AgentPause { node }
+        | Self::DiskStall { node } = &mut kind
+        {
             *node = target;
         }
         kind
@@ -202,9 +232,10 @@ impl FaultType {
     #[must_use]
     pub fn affected_nodes(&self, count: usize) -> NodeSet {
         match self {
-            Self::Crash { node, .. } | Self::Pause { node } | Self::AgentPause { node } => {
-                NodeSet::only(*node)
-            }
+            Self::Crash { node, .. }
+            | Self::Pause { node }
+            | Self::AgentPause { node }
+            | Self::DiskStall { node } => NodeSet::only(*node),
             Self::Cut { from, to } | Self::Slow { from, to, .. } => from.or(*to),
             Self::Jump { nodes, .. } => *nodes,
             Self::Partition { .. } | Self::Loss { .. } => NodeSet::full(count),

@@ -135,6 +135,7 @@ pub struct Weather {
     loss_ppm: u32,
     crashed: NodeSet,
     paused: NodeSet,
+    stalled_disks: NodeSet,
 }
 
 impl Weather {
@@ -167,7 +168,7 @@ impl Weather {
         let everyone = NodeSet::full(nodes);
         self.unreachable.fill(NodeSet::EMPTY);
         self.slow.clear();
-        (self.loss_ppm, self.crashed, self.paused) = (0, NodeSet::EMPTY, NodeSet::EMPTY);
+        (self.loss_ppm, self.crashed, self.paused, self.stalled_disks) = Default::default();
         for open in &self.open {
             match &faults[usize::from(*open)].kind {
                 FaultType::Partition { groups } => {
@@ -190,6 +191,7 @@ impl Weather {
                 FaultType::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
                 FaultType::Crash { node, .. } => _ = self.crashed.insert(*node),
                 FaultType::Pause { node } => _ = self.paused.insert(*node),
+                FaultType::DiskStall { node } => _ = self.stalled_disks.insert(*node),
                 FaultType::AgentPause { .. } | FaultType::Jump { .. } => {}
             }
         }
@@ -224,6 +226,13 @@ impl Weather {
             .iter()
             .filter(move |(senders, receivers, _)| senders.contains(from) && receivers.contains(to))
             .map(|(.., delay)| delay)
+    }
+
+    /// Returns the nodes whose disks are stalled.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn stalled_disks(&self) -> NodeSet {
+        self.stalled_disks
     }
 
     /// Returns whether an active crash keeps `node` down.

@@ -92,6 +92,11 @@ pub trait Nodes {
     fn loses_all(&self) -> bool {
         false
     }
+    /// Returns the running nodes whose disks are stalled.
+    #[doc(hidden)]
+    fn stalled_disks(&self) -> NodeSet {
+        NodeSet::EMPTY
+    }
     /// The longest round trip between two nodes now, if that is slow.
     #[doc(hidden)]
     fn slow_round_trip(&self) -> Option<Span> {

@@ -6,10 +6,16 @@
 //! The released tables identify a fault only by its node and start time. Programs may write to them, so they stay in
 //! use, and each entry applies to the first matching fault. Any fault that this rule would misread gets an override,
 //! which is keyed by the whole fault.
+//!
+//! A disk stall needs no table. It is stored as a slowdown with no receivers and a reserved delay, so it survives being
+//! copied or moved, and a program that does not know it sees a fault without effect.
 
 use super::{Delay, FaultSpec, FaultType, Plan, Shutdown, Weather};
 use crate::model::{FaultKey, Manner, Manners, NodeId, NodeSet, Time};
 use std::sync::{Mutex, PoisonError};
+
+/// Marks a slowdown as a disk stall. Documents and edits cannot produce such a long delay.
+const DISK_STALL_MARKER: Delay = Delay::Constant(super::DELAY_MAX.0 + 1);
 
 /// A fault and the time window in which it lasts.
 #[derive(Clone, Debug, PartialEq)]
@@ -96,7 +102,10 @@ impl From<&FaultKind> for FaultType {
             FaultKind::Pause { node } => Self::Pause { node },
             FaultKind::Partition { ref groups } => Self::Partition { groups: groups.clone() },
             FaultKind::Cut { from, to } => Self::Cut { from, to },
-            FaultKind::Slow { from, to, ref extra } => Self::Slow { from, to, extra: extra.clone() },
+            FaultKind::Slow { from, to, ref extra } => match from.iter().next() {
+                Some(node) if to.is_empty() && *extra == DISK_STALL_MARKER => Self::DiskStall { node },
+                _ => Self::Slow { from, to, extra: extra.clone() },
+            },
             FaultKind::Loss { ppm } => Self::Loss { ppm },
             FaultKind::Jump { nodes, by_ms } => Self::Jump { nodes, by_ms },
         }
@@ -109,6 +118,9 @@ impl From<&FaultType> for FaultKind {
         match *kind {
             FaultType::Crash { node, amnesia, .. } => Self::Crash { node, amnesia },
             FaultType::Pause { node } | FaultType::AgentPause { node } => Self::Pause { node },
+            FaultType::DiskStall { node } => {
+                Self::Slow { from: NodeSet::only(node), to: NodeSet::EMPTY, extra: DISK_STALL_MARKER }
+            }
             FaultType::Partition { ref groups } => Self::Partition { groups: groups.clone() },
             FaultType::Cut { from, to } => Self::Cut { from, to },
             FaultType::Slow { from, to, ref extra } => Self::Slow { from, to, extra: extra.clone() },
@@ -266,7 +278,9 @@ impl Plan {
     pub fn fault_specs(&self) -> Vec<FaultSpec> {
         let tables = self.rule.topology().manners();
         let decode = |(index, fault)| tables.decode(fault, self.faults[..index].iter());
-        self.faults.iter().enumerate().map(decode).collect()
+        let mut specs = Vec::from_iter(self.faults.iter().enumerate().map(decode));
+        super::fault_spec::abort_stalled_shutdowns(&mut specs);
+        specs
     }
 
     /// Converts the faults for a downstream `Cluster`, which has no field to store the result in. Each distinct list

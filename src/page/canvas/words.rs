@@ -32,6 +32,8 @@ crate::words::words! {
     CUT_POWER: "Power failure";
     PAUSE_AGENT: "Pause agent";
     RESUME_AGENT: "Resume agent";
+    STALL_DISK: "Stall disk";
+    REPAIR_DISK: "Repair disk";
     PROMOTE: "Promote";
     FOLLOW: "Follow the new primary";
     GIVE_TWIN: "Make Byzantine (add a twin)";

@@ -69,6 +69,7 @@ fn cell(host: &Host, group: &[Share], is_named: bool, lang: Lang) -> Html {
         Answer::Down => text!("down"),
         Answer::Cut => text!("cut off"),
         Answer::Lost => text!("lost"),
+        Answer::DiskStalled => text!("disk stalled"),
         Answer::Waiting | _ => text!("no reply"),
     };
     let name = Vec::from_iter(group.iter().map(|one| host.name(one.node).to_string())).join(" ");

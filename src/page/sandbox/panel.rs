@@ -31,6 +31,7 @@ impl Next {
                 act(vec![Edit::Timeout(node, timer)])
             }
             Self::Try(Suggestion::Heal) => act(session.repairing_network()),
+            Self::Try(Suggestion::RepairDisk(node)) => act(session.repairing_disk(node)),
             Self::Try(Suggestion::Propose(node)) => act(vec![Edit::Write(node, Key(0), None)]),
             Self::Try(Suggestion::AddVote(node)) => {
                 Intent::Set { parameter: Parameter::Weight(node), value: Suggestion::VOTES, gesture: None }
@@ -50,6 +51,7 @@ fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
         }
         Suggestion::Restart(node) => ("faults", Some(node), [NONE, text!("Restart {node}")]),
         Suggestion::Resume(node) => ("faults", Some(node), [NONE, text!("Resume {node}")]),
+        Suggestion::RepairDisk(node) => ("faults", Some(node), [NONE, text!("Repair the disk on {node}")]),
         Suggestion::Split(_) => (
             "faults",
             None,

@@ -93,6 +93,10 @@ impl<'a> Choices<'a> {
                 }
             }
         }
+        let is_stalled = run.faults().iter().any(|fault| fault.stalls_disk(id, frame.at));
+        if is_stalled {
+            self.fault(words::REPAIR_DISK, self.session.repairing_disk(id), false);
+        }
         let only = NodeSet::only(id);
         if sides.contains(&only) {
             let others = NodeSet::full(frame.nodes.len()).minus(only);
@@ -119,6 +123,10 @@ impl<'a> Choices<'a> {
             }
         }
         self.is_rare = true;
+        if !is_stalled {
+            let stall = FaultType::DiskStall { node: id }.to_released();
+            self.fault(words::STALL_DISK, vec![Edit::Break(stall, Edit::FOR_GOOD)], true);
+        }
         // On ordered links, messages in flight are lost in a crash anyway.
         let has_sent = !run.plan().network.fifo && frame.flights.iter().any(|flight| flight.from == id);
         if has_sent && self.session.may_edit("by_hand") {

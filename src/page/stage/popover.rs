@@ -132,6 +132,9 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
             if lab.layout().epoch.is_none_or(|name| !name.en.is_empty()) {
                 sub = format!("{sub} · {}", names::epoch(spec, node.epoch, lang));
             }
+            if let Some(disk) = names::disk_status(lab.run().faults(), node, frame.at, lang) {
+                sub = format!("{sub} · {disk}");
+            }
             (host.name(id), sub, why(Topic::Node(id)), Some(id))
         }
         Target::Message(message) => {

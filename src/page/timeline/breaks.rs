@@ -19,7 +19,7 @@ pub(crate) struct Break {
 }
 
 /// All kinds.
-pub(crate) const BREAKS: [Break; 7] = [
+pub(crate) const BREAKS: [Break; 8] = [
     Break { name: words::ADD_CRASH, help: words::CRASH_HELP, kind: |node, _| FaultType::crash(node) },
     Break { name: words::ADD_PAUSE, help: words::PAUSE_HELP, kind: |node, _| FaultType::Pause { node } },
     Break {
@@ -46,6 +46,11 @@ pub(crate) const BREAKS: [Break; 7] = [
         name: words::ADD_JUMP,
         help: words::JUMP_HELP,
         kind: |node, _| FaultType::Jump { nodes: NodeSet::only(node), by_ms: 500 },
+    },
+    Break {
+        name: words::ADD_DISK_STALL,
+        help: words::DISK_STALL_HELP,
+        kind: |node, _| FaultType::DiskStall { node },
     },
 ];
 

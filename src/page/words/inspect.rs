@@ -184,6 +184,8 @@ super::words! {
     CUT_HELP: "Drop all messages sent by the selected node (by default, the leader). It can still receive messages";
     SLOW_HELP: "Delay messages sent by the selected node (by default, the leader)";
     JUMP_HELP: "Move the clock of the selected node (by default, the leader) forward by 500 ms at the current time";
+    ADD_DISK_STALL: "Stalled disk";
+    DISK_STALL_HELP: "Stall the disk of the selected node (by default, the leader) at the current time";
     LOSS_HELP: "Drop a third of all messages, starting at the current time. TCP-like links retransmit them";
     ADD_STORM: "Random";
     STORM_HELP: "Add ten random faults after the current time. You can edit them like any other fault";

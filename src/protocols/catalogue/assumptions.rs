@@ -46,6 +46,7 @@ impl Assumption {
             (Self::InTime(_), FaultType::Loss { .. }) if plan.network.fifo => Some(SLOW),
             (Self::InTime(_), FaultType::Slow { .. }) => Some(SLOW),
             (Self::InTime(_), kind) if kind.is_pause() => Some(text!("a node pauses")),
+            (Self::InTime(_), FaultType::DiskStall { .. }) => Some(text!("a disk stalls")),
             (Self::InTime(_), FaultType::Jump { .. }) => Some(text!("a clock jumps")),
             (Self::CrashStop, FaultType::Crash { .. }) => fault.until.map(|_| text!("a node restarts")),
             // A silent node is replaced, and several nodes wait to take over; so does a node that comes back.

@@ -1,7 +1,7 @@
 //! Everything fixed for a run.
 
 use super::reads::Reads;
-use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, ReadsBy, Set};
+use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, NewerFlaws, ReadsBy, Set};
 use crate::machines::MachineSetup;
 use crate::model::{InForce, NodeId, NodeSet, Setup, Span, SpanRange};
 use crate::quorum::{Rule, apart};
@@ -38,6 +38,7 @@ pub struct Config {
     pub machine: MachineSetup,
     /// The flaws that are switched on.
     pub flaws: Flaws,
+    pub(super) newer_flaws: NewerFlaws,
 }
 
 /// With the flaw, the leader's clock runs slower by this factor, so that its lease lasts longer.
@@ -71,6 +72,7 @@ impl Config {
             machine: MachineSetup::of(setup.settings),
             set,
             flaws,
+            newer_flaws: NewerFlaws::of(setup.settings),
         }
     }
 

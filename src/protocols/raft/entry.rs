@@ -143,6 +143,8 @@ impl Listed for Raft {
             "votes-without-log",
             "forgets-vote",
             "truncates-always",
+            "stalled-disk",
+            "acks-before-durable",
             "cap",
         ],
         keywords: "etcd Consul Kubernetes KRaft TiKV CockroachDB MongoDB leader election 选主",

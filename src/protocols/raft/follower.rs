@@ -90,6 +90,11 @@ impl Follower {
             turn.send(leader, Rejected { term, prev_index, acknowledged, hint, round });
             return;
         }
+        // The flaw: a message only waits for earlier writes, so this one does not wait for the new entries.
+        let acks_early = turn.config.newer_flaws.acks_before_durable && !beat;
+        if acks_early {
+            turn.send(leader, Appended { term, matched: sent, beat, round });
+        }
         let matched = if beat {
             turn.because(Why::HearHeartbeat { leader, term });
             prev_index
@@ -105,7 +110,9 @@ impl Follower {
             }
             self.take_early(server, turn, leader, sent)
         };
-        turn.send(leader, Appended { term, matched, beat, round });
+        if !acks_early || matched > sent {
+            turn.send(leader, Appended { term, matched, beat, round });
+        }
         // Commits only entries that this append has verified (Figure 2): later entries may differ.
         let commit = commit.min(matched);
         if commit > server.commit {

@@ -1,6 +1,7 @@
 //! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
 
 use super::Message;
+use crate::inside::joined_flaws;
 use crate::machines::{MACHINE, Offered};
 use crate::model::declare::{choices, flaws, number, phases, range, roles, settings, span, switch, timers};
 use crate::model::{ArgKind, Epoch, MeetRule, Source, Span, SpanRange, Spec};
@@ -47,7 +48,7 @@ pub const SPEC: Spec = Spec {
     rules: super::duties::RULES,
     timers: Timer::WORDS,
     settings: Set::SETTINGS,
-    flaws: Flaws::FLAWS,
+    flaws: &joined_flaws::<{ Flaws::FLAWS.len() + NewerFlaws::FLAWS.len() }>(Flaws::FLAWS, NewerFlaws::FLAWS),
     byzantine: None,
     rounds: &[&super::rounds::ROUNDS],
 };
@@ -166,5 +167,13 @@ flaws! {
         forgets_promise = "forgets-promise"
             "forgets the leader's lease when the term changes" breaks "linearizable",
         lease_drifts = "lease-drifts" "relies on a lease timed by a slow clock" breaks "linearizable",
+    }
+}
+
+flaws! {
+    /// Mistakes that were added after the release of [`Flaws`], which cannot gain fields.
+    pub(super) struct NewerFlaws {
+        acks_before_durable = "acks-before-durable"
+            "acknowledges entries before they are on disk" breaks "leader-completeness",
     }
 }

@@ -65,6 +65,7 @@ impl Run<'_> {
             .or_else(|| self.late_start(request))
             .or_else(|| self.stop_during(request))
             .or_else(|| self.stopped_holder(request))
+            .or_else(|| self.stalled_server(request))
             .or_else(|| reading.first_failure(wait, &is_own))
             .or_else(|| reading.longest(wait, &is_own))
             .or_else(|| reading.first_failure(wait, &|_| true))
@@ -249,6 +250,16 @@ impl Run<'_> {
         Some(Account::of(clause).blaming([fault]))
     }
 
+    /// Explains a request that its node does not answer while the node's disk is stalled.
+    fn stalled_server(&self, request: &Request) -> Option<Account> {
+        let (node, at) = *self.attempts(request).last()?;
+        let fault =
+            self.disk_stall_of(node, (at, self.wait(request).1)).filter(|fault| self.is_relevant(fault))?;
+        let is_answered =
+            request.operation.returned.is_some_and(|(at, by, _)| by == node && fault.lasts_at(at));
+        (!is_answered).then(|| Account::of(self.sent_in_vain(request, (node, at), fault)).blaming([fault]))
+    }
+
     /// Says that a request waits for a lock whose holder has stopped.
     fn stopped_holder(&self, request: &Request) -> Option<Account> {
         let (from, until) = self.wait(request);
@@ -373,6 +384,8 @@ impl Reading<'_> {
         let account = Account { round: self.shown(round), ..blamed.unwrap_or_default() };
         let account =
             account.blaming(fault).then(Some(joined(&Vec::from_iter(others.into_iter().chain([clause])))));
-        (fault.is_some() || 3 * takes.0 > (until - from).0).then_some(account)
+        // Without a fault, the round explains the delay only if it accounts for over a third of it.
+        let is_significant = 3 * takes.0 > (until - from).0;
+        (fault.is_some() || is_significant).then_some(account)
     }
 }

@@ -12,6 +12,8 @@ use std::sync::Arc;
 
 /// The pages of the trace that are read for one explanation, so that its cost does not depend on the length of the run.
 const PAGES: f64 = 3.0;
+/// The pages of the trace that are read before or after a point in time, to include the rounds in progress at it.
+const CONTEXT_PAGES: f64 = 1.0;
 
 pub(super) struct Run<'a> {
     pub scenario: &'a Scenario,
@@ -121,14 +123,14 @@ impl<'a> Run<'a> {
         let until = window::forward(self.cluster, from, PAGES, until).unwrap_or(until);
         Reading {
             run: self,
-            all: Rounds::of(self.cluster, window::back(self.cluster, from, 1.0).min(until)..until),
+            all: Rounds::of(self.cluster, window::back(self.cluster, from, CONTEXT_PAGES).min(until)..until),
         }
     }
 
     /// The rounds that lead up to a time, and some later ones.
     pub(super) fn read_around(&self, at: Time) -> Reading<'_> {
         let (middle, end) = (self.cluster.trace().after(at), self.cluster.trace().records().len());
-        let until = window::forward(self.cluster, middle, 1.0, end).unwrap_or(end);
+        let until = window::forward(self.cluster, middle, CONTEXT_PAGES, end).unwrap_or(end);
         Reading { run: self, all: Rounds::of(self.cluster, window::back(self.cluster, middle, PAGES)..until) }
     }
 
@@ -149,6 +151,11 @@ impl<'a> Run<'a> {
     /// The crash or pause that stops a node within a period.
     pub(super) fn stop_of(&self, node: NodeId, period: (Time, Time)) -> Option<&'a FaultSpec> {
         self.fault(period, &|fault| self.impairment(fault).stops(node))
+    }
+
+    /// Returns a fault that stalls the disk of `node` at some time in `period`.
+    pub(super) fn disk_stall_of(&self, node: NodeId, period: (Time, Time)) -> Option<&'a FaultSpec> {
+        self.fault(period, &|fault| fault.kind == FaultType::DiskStall { node })
     }
 
     /// The partition or cut that blocks a link within a period.
@@ -220,6 +227,7 @@ impl<'a> Run<'a> {
             }
             FaultType::Crash { node, .. } => words!("the crash of {node}", node),
             FaultType::Pause { node } | FaultType::AgentPause { node } => words!("the pause of {node}", node),
+            FaultType::DiskStall { node } => words!("the stalled disk on {node}", node),
             FaultType::Partition { .. } => words!("the partition"),
             FaultType::Cut { .. } => words!("the link failure"),
             FaultType::Slow { .. } => words!("the added delay"),

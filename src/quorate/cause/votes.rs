@@ -8,7 +8,7 @@ use crate::sim::{Detail, FaultSpec, Kind, Loss, Sieve};
 /// Why a vote is missing.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Gap<'a> {
-    /// The voter is down or paused.
+    /// The voter is down or paused, or its disk is stalled.
     Stopped(&'a FaultSpec),
     /// A fault stops the request, or the reply if the flag is set.
     Blocked(&'a FaultSpec, bool),
@@ -158,7 +158,7 @@ impl<'a> Reading<'a> {
         });
         let found = match answer {
             Answer::Yes => None,
-            Answer::Waiting if dissent.is_some() => dissent,
+            Answer::Waiting | Answer::DiskStalled if dissent.is_some() => dissent,
             Answer::Down | Answer::Cut | Answer::Lost => lost.or(stop),
             // A refusal that comes after the asker has moved on is only one more late reply.
             Answer::No => {
@@ -169,12 +169,15 @@ impl<'a> Reading<'a> {
                     Some(Gap::Refused(first.and_then(|first| run.reason_for(first))))
                 })
             }
-            Answer::Late | Answer::Waiting => {
+            Answer::Late | Answer::Waiting | Answer::DiskStalled => {
                 let is_sent = reply.is_some_and(|reply| run.time(reply.sent) <= period.1);
                 let silent = reply.is_none().then(|| self.silence(voter, counter, period));
                 let lost = lost.filter(|gap| gap.fault().is_some() && !is_sent);
                 stop.filter(|_| !is_sent)
                     .or(lost)
+                    .or_else(|| {
+                        run.disk_stall_of(voter, (period.1, period.1)).filter(|_| !is_sent).map(Gap::Stopped)
+                    })
                     .or_else(|| reply.or(own.clone().next()).and_then(late))
                     .or(silent)
             }

@@ -9,6 +9,8 @@ pub(super) const LISTED_MAX: usize = 5;
 
 /// The names of a run before a change and after it.
 pub const BEFORE_AND_NOW: [Text; 2] = [text!("Before"), text!("Now")];
+/// Converts a loss rate from parts per million to a percentage.
+const PPM_PER_PERCENT: f64 = 1e4;
 
 /// Describes a difference between a run before a change and after it.
 #[must_use]
@@ -72,7 +74,10 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             said!(lang, "a round trip between nodes takes up to {ms} ms", ms = ms(time))
         }
         OutageCause::LossyLinks(ppm) => {
-            said!(lang, "the network drops {percent}% of packets", percent = f64::from(ppm) / 1e4)
+            said!(lang, "the network drops {percent}% of packets", percent = f64::from(ppm) / PPM_PER_PERCENT)
+        }
+        OutageCause::DiskStalled(stalled) => {
+            said!(lang, "writes cannot reach the disk on {nodes}", nodes = listed_with_and(stalled, lang))
         }
         OutageCause::Other => said!(lang, "requests fail for an unknown reason"),
     }
@@ -86,6 +91,7 @@ pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
         ImpairmentKind::Down(node) => (text!("{nodes} is down"), one(node), none),
         ImpairmentKind::Unpowered(node) => (text!("{nodes} has no power"), one(node), none),
         ImpairmentKind::Paused(node) => (text!("{nodes} is paused"), one(node), none),
+        ImpairmentKind::DiskStalled(node) => (text!("{nodes} has a stalled disk"), one(node), none),
         ImpairmentKind::AgentPaused(node) => (text!("the agent on {nodes} is paused"), one(node), none),
         ImpairmentKind::CutOff(nodes) if nodes.len() == 1 => (text!("{nodes} is cut off"), nodes, none),
         ImpairmentKind::CutOff(nodes) => (text!("{nodes} are cut off"), nodes, none),
@@ -94,7 +100,11 @@ pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
         ImpairmentKind::WrongClock(nodes) => (text!("the clock on {nodes} is wrong"), nodes, none),
         ImpairmentKind::Split(count) => return said!(lang, "the network is split into {count} parts", count),
         ImpairmentKind::Lossy(ppm) => {
-            return said!(lang, "{percent}% of messages are lost", percent = f64::from(ppm) / 1e4);
+            return said!(
+                lang,
+                "{percent}% of messages are lost",
+                percent = f64::from(ppm) / PPM_PER_PERCENT
+            );
         }
     };
     text.with(lang, &[("nodes", &listed_with_and(nodes, lang)), ("others", &listed_with_and(others, lang))])
@@ -142,7 +152,7 @@ pub(crate) fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
     crate::model::listed_with_and(&nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
-/// The least and the greatest of some numbers, which are given in hundredths.
+/// Formats a range whose bounds are in hundredths, or a single number if they are equal.
 pub(super) fn mean(least: i64, most: i64) -> String {
     let [least, most] = [least, most].map(|hundredths| format!("{:.2}", hundredths as f64 / 100.0));
     if least == most { least } else { format!("{least} – {most}") }
@@ -156,11 +166,12 @@ pub(super) fn read_value(read: &[Value], lang: Lang) -> String {
     }
 }
 
+/// Formats successive leaders or lock holders, as in `S1 → S3`.
 pub(super) fn sequence(nodes: &[NodeId]) -> String {
     list(nodes.iter().map(NodeId::to_string), " → ", LISTED_MAX)
 }
 
-/// Says how the leaders of a run differ from those before.
+/// Describes how the sequence of leaders has changed.
 pub(super) fn leadership(before: &[NodeId], now: &[NodeId], lang: Lang) -> String {
     match (before.strip_prefix(now), now.strip_prefix(before)) {
         (Some([node]), _) if !now.contains(node) => {
@@ -176,11 +187,12 @@ pub(super) fn leadership(before: &[NodeId], now: &[NodeId], lang: Lang) -> Strin
     }
 }
 
+/// Rounds a duration to the nearest millisecond.
 pub(crate) fn ms(span: Span) -> u64 {
     (span.0 + 500) / 1_000
 }
 
-/// A length of time, rounded up, in a unit that suits it.
+/// Formats a duration in milliseconds, seconds, minutes or hours, rounding up.
 pub(crate) fn duration(span: Span, lang: Lang) -> String {
     match span.0.div_ceil(1_000) {
         ms @ 0..10_000 => said!(lang, "{ms} ms", ms),
@@ -190,7 +202,7 @@ pub(crate) fn duration(span: Span, lang: Lang) -> String {
     }
 }
 
-/// Chooses among the texts for no request, for one `{request}` and for a `{count}` of them.
+/// Selects the zero, singular or plural text, and fills in its `{request}` or `{count}` placeholder.
 fn counted(requests: Requests, [none, one, many]: [Text; 3], lang: Lang) -> String {
     let request =
         requests.first.value().map_or_else(|| said!(lang, "one request"), |value| format!("“{value}”"));
@@ -199,7 +211,7 @@ fn counted(requests: Requests, [none, one, many]: [Text; 3], lang: Lang) -> Stri
 }
 
 impl Fact {
-    /// The fact as a clause.
+    /// Describes the fact as a clause, such as “the cluster is stuck”.
     #[must_use]
     pub fn clause(&self, lang: Lang) -> String {
         match self {

@@ -3,7 +3,7 @@
 use super::vocabulary::Facts;
 use super::{Message, Part, Round, Rounds};
 use crate::model::{NodeId, NodeSet, Tone};
-use crate::sim::{Cluster, Loss};
+use crate::sim::{Cluster, FaultSpec, Loss};
 
 /// What became of a voter's answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +23,8 @@ pub enum Answer {
     Lost,
     /// Nothing has come back.
     Waiting,
+    /// The voter had not replied, and its disk was stalled.
+    DiskStalled,
 }
 
 impl Answer {
@@ -37,6 +39,7 @@ impl Answer {
             Self::Cut => "cut",
             Self::Lost => "lost",
             Self::Waiting => "waiting",
+            Self::DiskStalled => "disk-stalled",
         }
     }
 
@@ -98,6 +101,12 @@ impl Rounds {
         }
         let (yes, voters) =
             tally.map_or((NodeSet::EMPTY, NodeSet::EMPTY), |tally| (tally.count.yes, tally.count.voters));
+        let waits_for_disk = |node: NodeId| {
+            let stalls = |fault: &FaultSpec| {
+                trace.records().get(end).is_some_and(|last| fault.stalls_disk(node, last.at()))
+            };
+            asked_at[node.index()] <= end && run.faults().iter().any(stalls)
+        };
         let answer = |node: NodeId| {
             let known = answers[node.index()].or(voters.contains(node).then_some((Answer::Waiting, false)));
             Some(match known {
@@ -105,6 +114,7 @@ impl Rounds {
                 Some((Answer::Waiting, _)) if self.is_down(node, asked_at[node.index()], end) => {
                     (node, Answer::Down, false)
                 }
+                Some((Answer::Waiting, _)) if waits_for_disk(node) => (node, Answer::DiskStalled, false),
                 known => (node, known?.0, known?.1),
             })
         };

@@ -15,7 +15,7 @@ use crate::check::linear::Model;
 use crate::model::{Span, Time};
 use crate::quorum::Rule;
 use crate::scenario::Scenario;
-use crate::sim::{Delay, Force, Stream};
+use crate::sim::{Delay, FaultType, Force, Stream};
 use std::cell::{OnceCell, RefCell, RefMut};
 use std::cmp::Reverse;
 
@@ -66,6 +66,8 @@ pub struct Schedules {
     stands: Option<u8>,
     /// Whether a node comes to lead after the start.
     elects: bool,
+    /// Whether to add disk stalls. A scenario opts in by containing one, so older searches still repeat.
+    stalls_disks: bool,
     /// The schedules that replace all others, if the protocol promotes replicas.
     failovers: Option<Failovers>,
     habits: OnceCell<Habits>,
@@ -88,6 +90,19 @@ fn remembered<T>(last: &Last<T>, number: u64, make: impl FnOnce() -> T) -> RefMu
     })
 }
 
+/// Adds up to two disk stalls. Half of them lead up to a crash of their node, which loses the waiting writes.
+fn add_disk_stalls(draft: &mut Draft) {
+    let crashes = draft.scenario.fault_specs().into_iter().filter(|fault| fault.kind.shutdown().is_some());
+    let crashes = Vec::from_iter(crashes.filter_map(|fault| Some((fault.kind.node()?, fault.from.0))));
+    for _ in 0..draft.chance.below(3) {
+        let length = draft.length();
+        let anywhere = (draft.any_node(), draft.chance.below(length));
+        let (node, at) = draft.pick(&crashes).filter(|_| draft.one_in(2)).unwrap_or(anywhere);
+        let from = at.saturating_sub(draft.quarters(4, 160));
+        draft.fault(FaultType::DiskStall { node }, from, at + draft.unit);
+    }
+}
+
 impl Schedules {
     /// The schedules around a scenario. It is run once to find out when and where something happens.
     #[must_use]
@@ -104,6 +119,11 @@ impl Schedules {
         let failovers = Failovers::new(scenario, unit);
         let (habits, theme, open, odd) = Default::default();
         Self {
+            stalls_disks: base
+                .plan()
+                .fault_specs()
+                .iter()
+                .any(|fault| matches!(fault.kind, FaultType::DiskStall { .. })),
             rule,
             base,
             seed,
@@ -203,6 +223,18 @@ impl Schedules {
     /// The schedule with this number.
     #[must_use]
     pub fn nth(&self, number: u64) -> Scenario {
+        let mut schedule = self.nth_without_new_stalls(number);
+        schedule.renumber_manual_values();
+        if !self.stalls_disks || swept(number).is_some() {
+            return schedule;
+        }
+        let chance = Stream::of(self.chance(number), Force::Search, 13, 0);
+        let mut draft = Draft::new(schedule, self.rule.clone(), chance, self.unit, self.stands);
+        add_disk_stalls(&mut draft);
+        draft.finish()
+    }
+
+    fn nth_without_new_stalls(&self, number: u64) -> Scenario {
         if let Some(failovers) = &self.failovers {
             return failovers.play(self.draft(Stream::of(self.chance(number), Force::Search, 12, 0)), number);
         }
@@ -334,6 +366,21 @@ mod tests {
                 assert!(drawn.interventions.len() <= INTERVENTIONS_MAX);
                 assert_eq!(drawn, drawn.unsaid());
             }
+        }
+    }
+
+    #[test]
+    fn a_schedule_with_named_values_equals_its_document() {
+        let scenario = from_json(
+            r#"{"version": 1, "protocol": "raft", "nodes": 3, "clients": [], "duration": 600, "by_hand": [
+                {"propose": "S1", "write": {"value": "Ann"}, "at": 300},
+                {"propose": "S2", "write": {"value": "Bob"}, "at": 400}]}"#,
+        )
+        .expect("a scenario");
+        let schedules = Schedules::new(&scenario, 3);
+        for number in 0..60 {
+            let drawn = schedules.nth(number);
+            assert_eq!(from_json(&to_json(&drawn)).expect("a scenario"), drawn, "schedule {number}");
         }
     }
 

@@ -77,6 +77,13 @@ impl Session {
         self.ending(|kind| kind.affects_network().then(Vec::new))
     }
 
+    /// Returns the edits that end the active stalls of a node's disk.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn repairing_disk(&self, node: NodeId) -> Vec<Edit> {
+        self.ending(|kind| (*kind == FaultType::DiskStall { node }).then(Vec::new))
+    }
+
     /// The edits that split these nodes from the others from now on, in place of any present partition.
     #[must_use]
     pub fn splitting(&self, side: NodeSet) -> Vec<Edit> {

@@ -15,6 +15,8 @@ pub enum Suggestion {
     Restart(NodeId),
     /// Resume a node that is paused.
     Resume(NodeId),
+    /// End the stall of a node's disk.
+    RepairDisk(NodeId),
     /// Promote a replica, with the code of the timer that stands for that command.
     Promote(NodeId, u8),
     /// Point a server at the latest primary, in the same way.
@@ -45,6 +47,7 @@ const fn repair(fault: ImpairmentKind) -> Option<Suggestion> {
         | ImpairmentKind::Unreachable(..)
         | ImpairmentKind::Slow(_)
         | ImpairmentKind::Lossy(_) => Some(Suggestion::Heal),
+        ImpairmentKind::DiskStalled(node) => Some(Suggestion::RepairDisk(node)),
         ImpairmentKind::WrongClock(_) => None,
     }
 }
@@ -80,9 +83,8 @@ impl Now<'_> {
         match first.filter(|_| is_reconfigured || tried.iter().any(|repair| *repair != Suggestion::Heal)) {
             Some(first) if !tried.contains(&Suggestion::Heal) => {
                 let others = voters.iter().filter(|node| *node != first);
-                Suggestion::Split(
-                    [first].into_iter().chain(others).take(((voters.len() - 1) / 2).max(1)).collect(),
-                )
+                let largest_minority = ((voters.len() - 1) / 2).max(1);
+                Suggestion::Split([first].into_iter().chain(others).take(largest_minority).collect())
             }
             Some(first) if has_votes && heavy.is_none() => Suggestion::AddVote(first),
             Some(_) | None => Suggestion::Crash(leader),

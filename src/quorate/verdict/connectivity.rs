@@ -10,6 +10,7 @@ const LOSSY: u32 = 100_000;
 /// What is known of a node.
 #[derive(Clone)]
 struct Node<'a> {
+    id: NodeId,
     path: WritePath,
     rule: &'a Rule,
     epoch: u32,
@@ -41,11 +42,11 @@ impl<'a> Connectivity<'a> {
     pub(super) fn new(run: &'a dyn Cluster, needs_leader: bool) -> Self {
         let (rule, count) = (run.rule(), run.rule().nodes());
         let ((epoch, leads, is_candidate), reach) = (Default::default(), NodeSet::full(count));
-        let node = Node { path: WritePath::NONE, rule, epoch, leads, is_candidate, reach };
+        let node = |id| Node { id, path: WritePath::NONE, rule, epoch, leads, is_candidate, reach };
         Self {
             run,
             needs_leader,
-            nodes: vec![node; count],
+            nodes: NodeId::all(count).map(node).collect(),
             faults: Weather::new(count),
             servers: NodeSet::EMPTY,
         }
@@ -121,7 +122,8 @@ impl<'a> Connectivity<'a> {
         | Some(
             OutageCause::WaitingForReplica(_)
             | OutageCause::TooFewInSync { .. }
-            | OutageCause::ClientsCutOff(_),
+            | OutageCause::ClientsCutOff(_)
+            | OutageCause::DiskStalled(_),
         )) = least(leaders.chain([Some(OutageCause::NoLeader)]))
         {
             return cause;
@@ -200,8 +202,12 @@ impl<'a> Connectivity<'a> {
             Some(OutageCause::ControllerUnreachable)
         } else if let Some(round_trip) = self.slowest_needed(shards) {
             Some(OutageCause::SlowLinks(round_trip))
+        } else if reach.loss_ppm() >= LOSSY {
+            Some(OutageCause::LossyLinks(reach.loss_ppm()))
         } else {
-            (reach.loss_ppm() >= LOSSY).then(|| OutageCause::LossyLinks(reach.loss_ppm()))
+            // Some protocols make the node that handles a write wait for its own disk, even if a quorum has the write.
+            let stalled = self.faults.stalled_disks().and(writers.iter().map(|(node, _)| *node).collect());
+            (!stalled.is_empty()).then_some(OutageCause::DiskStalled(stalled))
         }
     }
 
@@ -236,9 +242,8 @@ impl<'a> Connectivity<'a> {
         let WritePath { coordinator, participants, replicas: (replicas, copies), clients, obstacle, .. } =
             node.path;
         let (rule, voters) = (node.rule, voters.and(node.path.voters));
-        let mut phases =
-            (0..rule.phases().min(8)).filter(|phase| (phases & node.path.phases) >> phase & 1 == 1);
-        if let Some(phase) = phases.find(|phase| !rule.is_quorum(*phase, voters)) {
+        let phases = (0..rule.phases().min(8)).filter(|phase| (phases & node.path.phases) >> phase & 1 == 1);
+        if let Some(phase) = phases.clone().find(|phase| !rule.is_quorum(*phase, voters)) {
             return Some(OutageCause::NoQuorum(
                 rule.other(phase).is_none().then(|| rule.count(phase, voters)),
             ));
@@ -260,6 +265,29 @@ impl<'a> Connectivity<'a> {
             .or(missing.map(OutageCause::WaitingForReplica))
             .or((!clients.is_empty() && clients.and(reach).is_empty())
                 .then_some(OutageCause::ClientsCutOff(clients)))
+            .or_else(|| self.blocking_disks(node, voters, phases))
+    }
+
+    /// Returns the stalled disks that keep `node` from acknowledging a write, given that it reaches all the nodes it needs.
+    fn blocking_disks(
+        &self,
+        node: &Node<'_>,
+        voters: NodeSet,
+        mut phases: impl Iterator<Item = usize>,
+    ) -> Option<OutageCause> {
+        let stalled =
+            Some(self.faults.stalled_disks().and(node.reach)).filter(|stalled| !stalled.is_empty())?;
+        let WritePath { coordinator, participants, replicas: (replicas, copies), .. } = node.path;
+        // Without a quorum, a primary relies on its own disk.
+        let primary = (self.needs_leader && node.path.phases == 0).then_some(node.id);
+        let mut needed = participants.or(coordinator.into_iter().chain(primary).collect());
+        if phases.any(|phase| !node.rule.is_quorum(phase, voters.minus(stalled))) {
+            needed = needed.or(voters.and(node.rule.voters()));
+        }
+        if replicas.and(node.reach).minus(stalled).len() < copies.into() {
+            needed = needed.or(replicas);
+        }
+        Some(needed.and(stalled)).filter(|blocking| !blocking.is_empty()).map(OutageCause::DiskStalled)
     }
 }
 
@@ -267,7 +295,9 @@ impl<'a> Connectivity<'a> {
 fn least(lacks: impl Iterator<Item = Option<OutageCause>>) -> Option<OutageCause> {
     let distance = |cause: &OutageCause| match cause {
         OutageCause::WaitingForReplica(missing) => (0, missing.len() as u32),
-        OutageCause::TooFewInSync { .. } | OutageCause::ClientsCutOff(_) => (1, 0),
+        OutageCause::TooFewInSync { .. } | OutageCause::ClientsCutOff(_) | OutageCause::DiskStalled(_) => {
+            (1, 0)
+        }
         OutageCause::NoQuorum(votes) => {
             (3, votes.map_or(0, |(have, needed)| needed.0.saturating_sub(have.0)))
         }

@@ -14,6 +14,8 @@ pub enum ImpairmentKind {
     Paused(NodeId),
     /// Only the node's failover agent is paused.
     AgentPaused(NodeId),
+    /// The node's disk completes no writes.
+    DiskStalled(NodeId),
     /// These nodes are the smaller of the two sides of a partition.
     CutOff(NodeSet),
     /// A partition has this many sides, other than two.
@@ -49,6 +51,7 @@ impl Impairment {
             FaultType::Crash { node, .. } => ImpairmentKind::Down(node),
             FaultType::AgentPause { node } => ImpairmentKind::AgentPaused(node),
             FaultType::Pause { node } => ImpairmentKind::Paused(node),
+            FaultType::DiskStall { node } => ImpairmentKind::DiskStalled(node),
             FaultType::Partition { ref groups } => {
                 let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
                 match (&groups[..], rest.is_empty()) {

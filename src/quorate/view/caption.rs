@@ -399,6 +399,11 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                 (FaultType::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
                     said!(lang, "One network fault ends, but the network is still partitioned.")
                 }
+                (FaultType::DiskStall { node }, false)
+                    if run.faults().iter().any(|other| other.stalls_disk(*node, record.at())) =>
+                {
+                    said!(lang, "One fault ends, but the disk on {node} is still stalled.", node)
+                }
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
             }
         }
@@ -449,6 +454,10 @@ fn goes_down_by(shutdown: Shutdown, record: &Record, run: &dyn Cluster) -> bool 
 fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultType::Crash { .. } | FaultType::Pause { .. } => String::new(),
+        FaultType::DiskStall { node } if opens => {
+            said!(lang, "The disk on {node} stalls, so it cannot finish any writes.", node)
+        }
+        FaultType::DiskStall { node } => said!(lang, "The disk on {node} recovers.", node),
         FaultType::AgentPause { node } if opens => {
             said!(lang, "The agent on {node} pauses, but the rest of the node keeps running.", node)
         }

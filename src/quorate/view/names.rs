@@ -1,7 +1,7 @@
 //! The names of things in both languages, for labels, tooltips and screen readers.
 
 use super::tally::{Answer, Share, TallyRing};
-use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, listed_with_and, said, shown};
+use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, Time, listed_with_and, said, shown};
 use crate::quorum::Rule;
 use crate::sim::{Fault, FaultKind, FaultSpec, FaultType, Flight, Health, MessageName, NodeFrame, Which};
 
@@ -9,6 +9,14 @@ use crate::sim::{Fault, FaultKind, FaultSpec, FaultType, Flight, Health, Message
 pub const CRASHED: Text = text!("crashed");
 /// Said of a node that is paused.
 pub const PAUSED: Text = text!("paused");
+
+/// Returns a short note if a node is running, but its disk is stalled at time `at`.
+#[doc(hidden)]
+#[must_use]
+pub fn disk_status(faults: &[FaultSpec], node: &NodeFrame, at: Time, lang: Lang) -> Option<String> {
+    let is_stalled = node.health == Health::Up && faults.iter().any(|fault| fault.stalls_disk(node.id, at));
+    is_stalled.then(|| said!(lang, "disk stalled"))
+}
 
 /// The most nodes of a quorum that are named one by one; of a larger quorum only the number is given.
 pub(crate) const LISTED_MAX: usize = 8;
@@ -180,6 +188,7 @@ pub fn fault_label(kind: &FaultType, nodes: usize, lang: Lang) -> String {
         FaultType::Crash { amnesia: false, .. } => pick(text!("crash")),
         FaultType::Crash { amnesia: true, .. } => pick(text!("crash, disk lost")),
         FaultType::Pause { .. } | FaultType::AgentPause { .. } => pick(text!("pause")),
+        FaultType::DiskStall { node } => said!(lang, "stalled disk on {node}", node),
         FaultType::Partition { groups } => {
             let mut names: Vec<String> = groups.iter().map(|set| group(*set, lang)).collect();
             if groups.iter().map(|set| set.len()).sum::<usize>() < nodes {
@@ -214,6 +223,7 @@ pub fn fault_title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultType::Crash { node, .. } => said!(lang, "Crash of {node}", node),
         FaultType::Pause { node } | FaultType::AgentPause { node } => said!(lang, "Pause of {node}", node),
+        FaultType::DiskStall { node } => said!(lang, "Disk stall on {node}", node),
         FaultType::Partition { groups } if groups.len() == 1 && groups[0].len() < nodes => {
             said!(lang, "Partition isolating {side}", side = ends(groups[0], NodeSet::EMPTY, lang).0)
         }

@@ -86,12 +86,20 @@ impl<P: Protocol> World<P> {
         if let Some(recorder) = recorder.as_deref_mut() {
             recorder.push(Record::new(self.core.now, node, Detail::Written));
         }
+        if self.core.plan.disk.is_none() {
+            // A disk without latency clears the whole backlog of a stall at once.
+            self.replicas[node.index()].writes.sync();
+        }
         finish_write(&mut self.around(node, recorder.as_deref_mut()));
         self.stepped(node, false, recorder);
     }
 
     fn around<'a>(&'a mut self, node: NodeId, recorder: Option<&'a mut Recorder>) -> Around<'a, P> {
-        Around { slow_disk: !self.core.plan.disk.is_none(), world: self, node, recorder }
+        // Just after a stall, new writes must not overtake those that are still queued.
+        let slow_disk = !self.core.plan.disk.is_none()
+            || self.core.weather.stalled_disks().contains(node)
+            || self.replicas[node.index()].writes.is_writing();
+        Around { slow_disk, world: self, node, recorder }
     }
 
     /// Sends a message in a cluster with twins. A message to oneself stays with its instance. Any other reaches both

@@ -42,6 +42,7 @@ impl<P: Protocol> World<P> {
                 }
             }
             FaultType::Pause { node } => self.resume(node, recorder),
+            FaultType::DiskStall { node } => self.maybe_resume_disk(node),
             FaultType::Partition { .. }
             | FaultType::Cut { .. }
             | FaultType::Slow { .. }
@@ -115,6 +116,7 @@ impl<P: Protocol> World<P> {
         let was_running = self.health(node) != Health::Crashed;
         let replica = &mut self.replicas[node.index()];
         replica.writes = Writes::default();
+        self.core.overdue_writes.remove(node);
         if shutdown == Shutdown::PowerLoss {
             replica.disk.cut_power();
         }
@@ -159,6 +161,19 @@ impl<P: Protocol> World<P> {
         self.carry_out(node, recorder.as_deref_mut());
         self.stepped(node, true, recorder.as_deref_mut());
         self.tell_twin(node, recorder);
+    }
+
+    /// Completes the writes that a stall has held back, unless the disk is still stalled.
+    fn maybe_resume_disk(&mut self, node: NodeId) {
+        let (core, writes) = (&mut self.core, &mut self.replicas[node.index()].writes);
+        if core.weather.stalled_disks().contains(node) {
+            return;
+        }
+        // A disk without latency also writes the data that no message is waiting for.
+        let starts_write = core.plan.disk.is_none() && !writes.is_writing() && writes.sync();
+        if core.overdue_writes.remove(node) || starts_write {
+            core.queue.push(core.now, Event::Written { node, life: core.hosts[node.index()].lives });
+        }
     }
 
     fn resume(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {

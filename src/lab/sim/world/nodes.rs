@@ -76,6 +76,10 @@ impl<P: Protocol> Nodes for World<P> {
         self.reach().peers(node).iter().filter(|other| !is_held(*other)).collect()
     }
 
+    fn stalled_disks(&self) -> NodeSet {
+        self.core.weather.stalled_disks().and(self.up())
+    }
+
     fn loses_all(&self) -> bool {
         self.reach().loses_all()
     }

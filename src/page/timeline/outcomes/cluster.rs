@@ -43,6 +43,7 @@ fn cause_labels(cause: OutageCause, lang: Lang) -> Vec<String> {
         OutageCause::ShardsApart => (text!("shards cut off"), None),
         OutageCause::SlowLinks(_) => (text!("slow links"), None),
         OutageCause::LossyLinks(_) => (text!("packet loss"), None),
+        OutageCause::DiskStalled(_) => (text!("stalled disk"), None),
         OutageCause::Other => (text!("requests fail"), None),
     };
     let long =

@@ -18,7 +18,8 @@ fn safe_rule(chance: &mut Chance) -> (Vec<u8>, [u32; 2]) {
 }
 
 fn storm(seed: u64, steps: u32, flaw: Option<&'static str>) -> Rig<Raft> {
-    storm_of(Storm::default(), seed, steps, flaw)
+    let mix = if flaw == Some("acks-before-durable") { Storm::over_slow_disks() } else { Storm::default() };
+    storm_of(mix, seed, steps, flaw)
 }
 
 fn storm_of(mix: Storm, seed: u64, steps: u32, flaw: Option<&'static str>) -> Rig<Raft> {

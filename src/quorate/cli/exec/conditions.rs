@@ -186,6 +186,12 @@ fn scenario(options: &Options, lang: Lang) -> Result<Scenario, Failure> {
             count
         )));
     }
+    if scenario.plan().fault_specs().iter().any(|fault| matches!(fault.kind, FaultType::DiskStall { .. })) {
+        return Err(Failure::Input(said!(
+            lang,
+            "cannot stall the disk of an external program, so remove `disk_stall` from the scenario."
+        )));
+    }
     let fields = unapplied(&scenario).join(", ");
     complain(&said!(
         lang,

@@ -39,7 +39,7 @@ mod tests {
             assert!((10..=30).contains(&faults.len()));
             assert!(faults.windows(2).all(|two| two[0].until < Some(two[1].from)));
             for fault in faults {
-                let FaultKind::Partition { groups } = fault.kind else { panic!("no partition") };
+                let FaultType::Partition { groups } = fault.kind else { panic!("no partition") };
                 sizes.insert(groups[0].len());
             }
             let first = partitions(2, Span::ms(300), Span::ms(10_000), seed).next();

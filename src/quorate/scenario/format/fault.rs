@@ -136,6 +136,11 @@ variants! {
             by: Whole(-JUMP_MAX as i32, JUMP_MAX as i32);
         }
     }
+    [FaultType::DiskStall { node: disk_stall }] said text!("a disk stall") => {
+        /// Stalls the disk of this node, or of every node in this site. The node keeps running, but
+        /// its writes wait until the fault ends.
+        disk_stall: NodeOrSite;
+    }
     else FaultType::AgentPause { .. } => unreachable!("`WrittenFault` has a flag instead");
 }
 
@@ -209,7 +214,7 @@ forms! {
 }
 
 /// The faults that hit one node rather than links.
-pub(in crate::scenario) const AT_NODES: [&str; 2] = ["crash", "pause"];
+pub(in crate::scenario) const AT_NODES: [&str; 3] = ["crash", "pause", "disk_stall"];
 
 /// A kind of fault, as it stands in a sentence: "…hits S1", "S1 发生…".
 pub(in crate::scenario) fn said(name: &str) -> Words {

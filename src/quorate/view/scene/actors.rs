@@ -83,7 +83,8 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
         let lines = if frame.nodes.len() <= DETAILED_MAX { lines(words, node.id) } else { Vec::new() };
         let said = std::iter::once(words.names.apply(&names::node(spec, node, lang))).chain(duty.clone());
         let site = words.run.plan().rule.topology().site_of(node.id).map(|site| site.name.clone());
-        let said = said.chain(site);
+        let disk = names::disk_status(words.run.faults(), node, frame.at, lang);
+        let said = said.chain(site).chain(disk.clone());
         let spoken: Vec<String> = said.chain(lines.iter().filter_map(Line::spoken)).collect();
         let rival = rival_hue(words, frame, node);
         // A client has the colour of its chips, by which other nodes refer to it.
@@ -109,8 +110,10 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
                 (is_unequal && !spec.phases.is_empty())
                     .then(|| said!(lang, "{votes} votes", votes = node.weight))
             }),
-            role: (stands_out || !is_told || is_mixed || step.is_some())
-                .then(|| words.names.apply(names::role(spec, node, lang))),
+            role: disk.or_else(|| {
+                (stands_out || !is_told || is_mixed || step.is_some())
+                    .then(|| words.names.apply(names::role(spec, node, lang)))
+            }),
             epoch: words.epoch(node.epoch).filter(|_| node.health == Health::Up && (stands_out || !is_told)),
             step: (!steps.is_empty()).then_some((step.unwrap_or(1), steps.len())),
             lines,

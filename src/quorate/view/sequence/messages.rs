@@ -210,9 +210,12 @@ impl<'a> Builder<'a> {
         let (kind, text) = match answer {
             Answer::Down => (MarkKind::Down, String::new()),
             Answer::Cut => (MarkKind::Stopped(is_from_before), said!(lang, "link cut")),
-            Answer::Lost | Answer::Yes | Answer::Late | Answer::No | Answer::Waiting => {
-                (MarkKind::Stopped(is_from_before), said!(lang, "lost"))
-            }
+            Answer::Lost
+            | Answer::Yes
+            | Answer::Late
+            | Answer::No
+            | Answer::Waiting
+            | Answer::DiskStalled => (MarkKind::Stopped(is_from_before), said!(lang, "lost")),
         };
         let side = u64::from(is_from_before && answer != Answer::Down);
         let key = round.map(|round| (round as u64) << 16 | (lane as u64) << 8 | (answer as u64) << 1 | side);

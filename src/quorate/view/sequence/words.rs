@@ -217,6 +217,7 @@ impl<'a> Texts<'a> {
             (Answer::Down, text!("Down")),
             (Answer::Cut, text!("Cut off")),
             (Answer::Lost, text!("Message lost")),
+            (Answer::DiskStalled, text!("Disk stalled")),
             (Answer::Waiting, text!("No reply")),
         ] {
             let nodes: NodeSet =

@@ -30,3 +30,19 @@ test("a node's menu promotes it, pauses its agent and cuts its power", async ({ 
     await expect(page.locator(`[role="slider"][aria-valuetext*="(${manner})"]`).first()).toBeAttached();
   }
 });
+
+test("a node's menu stalls its disk and repairs it", async ({ page }) => {
+  await page.goto(`./${linkTo({ version: 1, protocol: "raft", nodes: 3, start: 500 })}`);
+  const first = await traceOf(page);
+  const menu = page.getByRole("dialog", { name: "S2" });
+  const bar = page.locator('[role="slider"][aria-valuetext*="Disk stall on S2"]');
+  await node(page, "S2").click();
+  await menu.getByText("More", { exact: true }).click();
+  await menu.getByRole("button", { name: "Stall disk" }).click();
+  await traceAfter(page, first);
+  await expect(bar.first()).toBeAttached();
+  await node(page, "S2").click();
+  await expect(menu).toContainText("disk stalled");
+  await menu.getByRole("button", { name: "Repair disk" }).click();
+  await expect(bar).toHaveCount(0);
+});
