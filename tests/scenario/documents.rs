@@ -230,7 +230,7 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             crash(json!({ "untill": 900 })),
-            "`faults[1].untill` is not one of the known fields: `crash`, `pause`, `partition`, `cut`, `slow`, `loss`, `jump`, `from`, `until`, `amnesia`, `clean`, `power_cut`, `agent`, `enabled`.",
+            "`faults[1].untill` is not one of the known fields: `crash`, `pause`, `partition`, `cut`, `slow`, `loss`, `jump`, `disk_stall`, `from`, `until`, `amnesia`, `clean`, `power_cut`, `agent`, `enabled`.",
         ),
         (
             crash(json!({ "crash": "S6" })),
@@ -247,12 +247,12 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         (
             crash(json!({ "loss": 0.5 })),
             "`faults[1].loss` must be omitted, because only one of `crash`, `pause`, `partition`, `cut`, \
-             `slow`, `loss`, `jump` is allowed, but got 0.5.",
+             `slow`, `loss`, `jump`, `disk_stall` is allowed, but got 0.5.",
         ),
         (
             with(json!({ "faults": [{ "from": 5 }] })),
             "`faults[0]` must be an object with one of `crash`, `pause`, `partition`, `cut`, `slow`, \
-             `loss`, `jump`, but got none of these fields.",
+             `loss`, `jump`, `disk_stall`, but got none of these fields.",
         ),
         (
             with(json!({ "faults": [{ "crash": "S1" }] })),

@@ -92,7 +92,9 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
                 // Several of its flaws need clients that keep asking, or an even sum of weights. Its first story has neither.
                 around = find("raft/leader-crash").expect("a scenario").clone();
             }
-            if ["reads-latest", "no-commit-wait"].contains(&flaw.id) {
+            if (entry.id, flaw.id) == ("raft", "acks-before-durable") {
+// This flaw rarely shows without a stalled disk, which the search only adds if the scenario has one.
+around = find("raft/stalled-disk").expect("a scenario").clone(); } if ["reads-latest", "no-commit-wait"].contains(&flaw.id) {
                 // A search changes no clock, and these need a reader beside the writers.
                 around = find("replicated-commit/snapshot-read").expect("a scenario").clone();
                 around.clients[2].start = quorate::model::Time::ms(20);

@@ -200,7 +200,7 @@ impl FaultType {
 
     /// Returns whether the fault keeps its node from running at all.
     #[must_use]
-    pub const fn stops_node(&self) -> bool {
+    pub const fn halts_node(&self) -> bool {
         matches!(self, Self::Crash { .. } | Self::Pause { .. })
     }
 

@@ -77,7 +77,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             said!(lang, "the network drops {percent}% of packets", percent = f64::from(ppm) / PPM_PER_PERCENT)
         }
         OutageCause::DiskStalled(stalled) => {
-            said!(lang, "writes cannot reach the disk on {nodes}", nodes = listed_with_and(stalled, lang))
+            said!(lang, "{nodes} cannot save data to disk", nodes = listed_with_and(stalled, lang))
         }
         OutageCause::Other => said!(lang, "requests fail for an unknown reason"),
     }

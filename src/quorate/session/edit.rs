@@ -489,7 +489,7 @@ fn recover(scenario: &mut Scenario, node: NodeId, now: Time) -> bool {
     let mut changed = false;
     scenario.edit_faults(|faults| {
         faults.retain_mut(|fault| {
-            let holds = fault.kind.node() == Some(node) && (fault.kind.stops_node() || fault.kind.is_pause());
+            let holds = fault.kind.node() == Some(node) && (fault.kind.halts_node() || fault.kind.is_pause());
             if !holds || !fault.enabled || !fault.lasts_at(now) {
                 return true;
             }

@@ -290,7 +290,7 @@ pub(crate) fn has_sentence(record: &Record, run: &dyn Cluster) -> bool {
             return from.or(to).len() > 1 && !to.is_empty();
         }
         // The node's own records report a crash or a pause.
-        !fault.kind.stops_node()
+        !fault.kind.halts_node()
     })
 }
 

@@ -71,7 +71,7 @@ pub fn fault_windows(faults: &[FaultSpec], lanes: &Lanes, end: Time, lang: Lang)
     let marks = faults.iter().enumerate().map(|(place, fault)| {
         let (everyone, over) = (NodeSet::full(lanes.nodes), fault.kind.marked_nodes(lanes.nodes));
         let (kind, enabled) = (fault.kind.name(), fault.enabled);
-        let solid = fault.kind.stops_node() || fault.kind.is_pause();
+        let solid = fault.kind.halts_node() || fault.kind.is_pause();
         let left = lanes.x(fault.from);
         let right = lanes.x(fault.until.unwrap_or(end).max(fault.from));
         let width = (right - left).max(3.0);

@@ -388,7 +388,7 @@ impl<'a> Builder<'a> {
     /// Whether the marks on the lanes show a fault, so that it needs no divider.
     fn is_shown_by_marks(&self, fault: &FaultSpec) -> bool {
         let FaultType::Cut { from, .. } = fault.kind else {
-            return fault.kind.stops_node() || fault.kind.is_pause();
+            return fault.kind.halts_node() || fault.kind.is_pause();
         };
         let drawn = self.all.messages.iter().zip(&self.selection.messages).filter(|(_, is_drawn)| **is_drawn);
         let mut cut =
